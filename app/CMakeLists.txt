@@ -3,7 +3,6 @@ add_library(das_cli_setup STATIC
     cli/frame/acceptrisks.cpp
     cli/frame/cli.cpp
     cli/frame/commandcontext.cpp
-    cli/frame/commandlineremedies.cpp
     cli/frame/commonoptions.cpp
     cli/frame/help.cpp
     cli/frame/interruption.cpp
@@ -34,7 +33,6 @@ target_compile_definitions(das_cli_setup PRIVATE DAS_SETUP_VERSION="${PROJECT_VE
 target_precompile_headers(das_cli_setup REUSE_FROM das_support)
 
 add_library(das_cli_operate STATIC
-    cli/operate/clusterremedies.cpp
     cli/operate/commands.cpp
     cli/operate/explanations.cpp
     cli/operate/importcommand.cpp

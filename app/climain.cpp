@@ -1,7 +1,5 @@
 #include "base/plan/secrets.h"
 #include "base/support/languages.h"
-#include "cli/frame/commandlineremedies.h"
-#include "cli/operate/clusterremedies.h"
 #include "cli/operate/commands.h"
 #include "keyring/desktopkeyring.h"
 
@@ -20,8 +18,6 @@ int main(int argc, char *argv[])
     const QCoreApplication application(argc, argv);
     std::signal(SIGPIPE, SIG_IGN); // Report a closed pipe as a write error instead of dying.
     das::useLanguage(das::bestSupportedLanguage(QLocale::system().uiLanguages()));
-    das::remedyWording<das::Remedy> = das::wordRemedyForCommandLine;
-    das::remedyWording<das::ClusterRemedy> = das::wordClusterRemedyForCommandLine;
     // Unlocking the keyring needs user input, so use a longer timeout when run from a terminal.
     das::DesktopKeyring keyring(isatty(STDIN_FILENO) != 0 ? 60s : 5s);
     const das::Secrets environment = das::secretsFromEnvironment();

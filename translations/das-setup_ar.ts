@@ -492,10 +492,6 @@
         <translation>العنصر مفقود أو فيه خطأ إملائي.</translation>
     </message>
     <message>
-        <source>Enter a datasource; `das-setup diff` shows where</source>
-        <translation>أدخل مصدر بيانات؛ لمعرفة الموضع راجع `das-setup diff`</translation>
-    </message>
-    <message>
         <source>%1 keeps %2 in its own database</source>
         <translation>تحتفظ %1 بـ %2 في قاعدة بياناتها الخاصة</translation>
     </message>
@@ -666,10 +662,6 @@
     <message>
         <source>It does not share that part of the registry.</source>
         <translation>فهي لا تشارك ذلك الجزء من سجل الموارد.</translation>
-    </message>
-    <message>
-        <source>Add the mount; `das-setup diff` shows it</source>
-        <translation>أضف نقطة التركيب؛ للاطلاع عليها راجع `das-setup diff`</translation>
     </message>
     <message>
         <source>%1: the mount of %2 has no database</source>
@@ -846,10 +838,6 @@
     <message>
         <source>duplicate key</source>
         <translation>مفتاح مكرر</translation>
-    </message>
-    <message>
-        <source>a plan cannot contain a password; use --secrets FILE or the environment</source>
-        <translation>لا يمكن أن تحتوي الخطة على كلمة مرور؛ استخدم --secrets FILE أو متغيرات البيئة</translation>
     </message>
     <message>
         <source>a cluster can have at most %1 nodes</source>
@@ -2052,16 +2040,8 @@
         <translation>لا يدعم DAS Setup هذا المنتج.</translation>
     </message>
     <message>
-        <source>%1 does not support the pattern %2</source>
-        <translation>لا يدعم %1 النمط %2</translation>
-    </message>
-    <message>
         <source>Its guides describe other patterns.</source>
         <translation>تصف أدلته أنماطًا أخرى.</translation>
-    </message>
-    <message>
-        <source>Switch to %1</source>
-        <translation>بدّل إلى %1</translation>
     </message>
     <message>
         <source>The product pack is missing</source>
@@ -3028,10 +3008,6 @@
         <translation>إحدى قواعد البيانات مفقودة</translation>
     </message>
     <message>
-        <source>Create it: das-setup databases</source>
-        <translation>أنشئها: das-setup databases</translation>
-    </message>
-    <message>
         <source>A statement of a database script failed</source>
         <translation>فشلت إحدى عبارات برنامج نصي لقاعدة البيانات</translation>
     </message>
@@ -3104,10 +3080,6 @@
         <translation>مصدر بيانات HBase غير صالح</translation>
     </message>
     <message>
-        <source>Compare it with the plan: das-setup diff</source>
-        <translation>قارنه بالخطة: das-setup diff</translation>
-    </message>
-    <message>
         <source>HBase cannot be reached</source>
         <translation>يتعذر الوصول إلى HBase</translation>
     </message>
@@ -3122,10 +3094,6 @@
     <message>
         <source>A record store could not be created</source>
         <translation>تعذر إنشاء مخزن سجلات بيانات</translation>
-    </message>
-    <message>
-        <source>Compare analytics-config.xml with the plan: das-setup diff</source>
-        <translation>قارن analytics-config.xml بالخطة: das-setup diff</translation>
     </message>
     <message>
         <source>The primary store in analytics-config.xml does not exist</source>
@@ -3166,10 +3134,6 @@
     <message>
         <source>A mount has no registry instance and is ignored</source>
         <translation>إحدى نقاط التركيب بلا مثيل لسجل الموارد، فتُتجاهل</translation>
-    </message>
-    <message>
-        <source>Compare registry.xml with the plan: das-setup diff</source>
-        <translation>قارن registry.xml بالخطة: das-setup diff</translation>
     </message>
     <message>
         <source>The user store failed to start</source>
@@ -3368,10 +3332,6 @@
         <translation>عنوان URL لمُزامِن النشر غير صالح</translation>
     </message>
     <message>
-        <source>Compare DeploymentSynchronizer in carbon.xml with the plan: das-setup diff</source>
-        <translation>قارن DeploymentSynchronizer في carbon.xml بالخطة: das-setup diff</translation>
-    </message>
-    <message>
         <source>The folder in the Subversion repository could not be created</source>
         <translation>تعذر إنشاء المجلد في مستودع Subversion</translation>
     </message>
@@ -3402,10 +3362,6 @@
     <message>
         <source>The log contains no server messages</source>
         <translation>لا يحتوي السجل على رسائل من الخادم</translation>
-    </message>
-    <message>
-        <source>Start the node, or choose its wso2carbon.log with --logs %1=FILE</source>
-        <translation>شغّل العقدة، أو اختر ملف wso2carbon.log الخاص بها باستخدام --logs %1=FILE</translation>
     </message>
     <message>
         <source>Copy the older wso2carbon.log.YYYY-MM-DD to the same folder</source>
@@ -3456,10 +3412,6 @@
         <translation>يستخدم Hazelcast المنفذ %1 بدلًا من %2</translation>
     </message>
     <message>
-        <source>Free port %1, compare axis2.xml with das-setup diff, then restart the node</source>
-        <translation>حرّر المنفذ %1، وقارن axis2.xml باستخدام das-setup diff، ثم أعد تشغيل العقدة</translation>
-    </message>
-    <message>
         <source>Hazelcast announces this node at %1 instead of %2</source>
         <translation>يعلن Hazelcast هذه العقدة بالعنوان %1 بدلًا من %2</translation>
     </message>
@@ -3470,10 +3422,6 @@
     <message>
         <source>Not in one cluster with %1</source>
         <translation>ليست في عنقود واحد مع %1</translation>
-    </message>
-    <message>
-        <source>Compare domain, addresses and members (das-setup diff). Open the cluster port in both directions</source>
-        <translation>قارن النطاق والعناوين والأعضاء (das-setup diff). افتح منفذ العنقود في الاتجاهين</translation>
     </message>
     <message>
         <source>%1 is in the cluster, but not in the plan</source>
@@ -3494,10 +3442,6 @@
     <message>
         <source>Split brain: its leader is %1, unlike that of %2</source>
         <translation>انقسام العنقود: قائدها %1، بخلاف قائد %2</translation>
-    </message>
-    <message>
-        <source>Compare the node&apos;s files with the plan: das-setup diff</source>
-        <translation>قارن ملفات العقدة بالخطة: das-setup diff</translation>
     </message>
     <message>
         <source>%1 does not exist</source>
@@ -3546,10 +3490,6 @@
     <message>
         <source>Event processing did not start in HA mode</source>
         <translation>لم تبدأ معالجة الأحداث في وضع HA</translation>
-    </message>
-    <message>
-        <source>Compare event-processor.xml with the plan (das-setup diff), and find errors above this line</source>
-        <translation>قارن event-processor.xml بالخطة (das-setup diff)، وابحث عن الأخطاء فوق هذا السطر</translation>
     </message>
     <message>
         <source>%1 is also active: every result is published twice</source>
@@ -4675,10 +4615,6 @@
         <translation>أدخل خادم البريد نفسه في output-event-adapters.xml على كلتيهما</translation>
     </message>
     <message>
-        <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff</source>
-        <translation>ابحث عن أخطاء مصادر البيانات فوق هذا السطر. قارن stats-datasources.xml بالخطة: das-setup diff</translation>
-    </message>
-    <message>
         <source>API Manager&apos;s statistics database is not available to Spark</source>
         <translation>قاعدة بيانات إحصاءات API Manager غير متاحة لـ Spark</translation>
     </message>
@@ -5199,10 +5135,6 @@
         <translation>خذ إعدادات %1</translation>
     </message>
     <message>
-        <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation>اجعل كل عقدة جديدة تأخذ إعدادات عقدة عاملة (&quot;like&quot;)</translation>
-    </message>
-    <message>
         <source>%1 cannot be skipped: a new node takes its settings</source>
         <translation>لا يمكن تخطي %1: هناك عقدة جديدة تأخذ إعداداتها</translation>
     </message>
@@ -5619,10 +5551,6 @@
         <translation>كلمة مرور أحد مخازن المفاتيح خاطئة</translation>
     </message>
     <message>
-        <source>%1 is missing; use --secrets FILE</source>
-        <translation>%1 مفقودة؛ استخدم --secrets FILE</translation>
-    </message>
-    <message>
         <source>Start the other nodes of this role. If they run, restart this one</source>
         <translation>شغّل العقد الأخرى التي لها هذا الدور. وإن كانت تعمل، فأعد تشغيل هذه العقدة</translation>
     </message>
@@ -5889,10 +5817,6 @@
         <translation>برنامج تشغيل JDBC الخاص بها مفقود: %1</translation>
     </message>
     <message>
-        <source>Add the driver&apos;s jar to the plan, or download it with --fetch-jars</source>
-        <translation>أضف ملف jar لبرنامج التشغيل إلى الخطة، أو نزّله باستخدام --fetch-jars</translation>
-    </message>
-    <message>
         <source>%1 GB free</source>
         <translation>%1 غيغابايت خالية</translation>
     </message>
@@ -5951,10 +5875,6 @@
     <message>
         <source>Let each node reach the other&apos;s cluster port, and stop servers that were started with older files</source>
         <translation>أتح لكل عقدة الوصول إلى منفذ العنقود في الأخرى، وأوقف الخوادم التي شُغّلت بملفات أقدم</translation>
-    </message>
-    <message>
-        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup deploy --local` on its host</source>
-        <translation>%1 خادم مستقل بلا عنوان؛ أنشئ رزمة، أو شغّل `das-setup deploy --local` على مضيفه</translation>
     </message>
     <message>
         <source>An import signs in to at most %1 members</source>
@@ -6119,26 +6039,6 @@
     <message>
         <source>&quot;%1&quot; is not a valid name for SSH</source>
         <translation>&quot;%1&quot; ليس اسمًا صالحًا لـ SSH</translation>
-    </message>
-    <message>
-        <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
-        <translation>اضبط AutoCommit على false في هذه العقدة: das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Check the user&apos;s permission to commit with das-setup test</source>
-        <translation>تحقق من إذن المستخدم بالإيداع باستخدام das-setup test</translation>
-    </message>
-    <message>
-        <source>Deploy the plan again: das-setup deploy --local</source>
-        <translation>انشر الخطة مرة أخرى: das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
-        <translation>اضبط localMemberHost على عنوان العقدة: das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
-        <translation>اختبر الاتصال باستخدام das-setup test. قارن مصدر البيانات بالملف cipher-text.properties</translation>
     </message>
     <message>
         <source>The product pack %1 does not exist, so its files and jars are not checked</source>
@@ -7019,10 +6919,6 @@
         <translation>قارن النطاق والأعضاء، ثم أعد تشغيل هذا المستقبِل</translation>
     </message>
     <message>
-        <source>Choose its log with --logs %1=FILE</source>
-        <translation>اختر سجلها باستخدام --logs %1=FILE</translation>
-    </message>
-    <message>
         <source>Cluster members and roles are not verified, because the log does not reach back to the start of the server</source>
         <translation>لم يتم التحقق من أعضاء العنقود والأدوار، لأن السجل لا يمتد إلى بدء تشغيل الخادم</translation>
     </message>
@@ -7354,10 +7250,6 @@
         <translation>يثق بشهادة العنقود بدلًا من شهادة WSO2 الافتراضية</translation>
     </message>
     <message>
-        <source>A keystore in the PKCS12 format cannot be read without its password; convert it with `das-setup keys`</source>
-        <translation>لا يمكن قراءة مخزن مفاتيح بتنسيق PKCS12 دون كلمة مروره؛ حوّله باستخدام `das-setup keys`</translation>
-    </message>
-    <message>
         <source>The keystore password is in Secure Vault, and is not changed; make sure that it is the new keystore&apos;s</source>
         <translation>كلمة مرور مخزن المفاتيح في Secure Vault ولن تتغير؛ تأكد من أنها كلمة مرور مخزن المفاتيح الجديد</translation>
     </message>
@@ -7530,20 +7422,12 @@
         <translation>لا يقرأ الخادم إلا الجداول المذكورة في purge-include-tables، لذا لا يحذف شيئًا.</translation>
     </message>
     <message>
-        <source>List the tables in purge-include-tables, or set eventStore.keepDays in the plan</source>
-        <translation>أدرج الجداول في purge-include-tables، أو عيّن eventStore.keepDays في الخطة</translation>
-    </message>
-    <message>
         <source>%1 purges all tables, including the summaries</source>
         <translation>تطهّر %1 كل الجداول، بما فيها الملخصات</translation>
     </message>
     <message>
         <source>The dashboards lose their history together with the raw events.</source>
         <translation>تفقد لوحات المعلومات بياناتها التاريخية مع الأحداث الخام.</translation>
-    </message>
-    <message>
-        <source>Set eventStore.keepDays in the plan, which purges only the tables of raw events</source>
-        <translation>عيّن eventStore.keepDays في الخطة، فذلك يطهّر جداول الأحداث الخام فقط</translation>
     </message>
     <message>
         <source>the use of purging</source>
@@ -7596,10 +7480,6 @@
     <message>
         <source>%1: a deployment would change %2</source>
         <translation>%1: ستغيّر عملية النشر %2</translation>
-    </message>
-    <message>
-        <source>Review the change with `das-setup diff`</source>
-        <translation>راجع التغيير باستخدام `das-setup diff`</translation>
     </message>
     <message>
         <source>The program mvn (Maven) is not installed on this computer</source>
@@ -7945,14 +7825,6 @@
         <translation>أي توقف مؤقت لـ Java أطول من هذه المهلة يقسم العنقود.</translation>
     </message>
     <message>
-        <source>%1. Then run `das-setup keys`</source>
-        <translation>%1. ثم شغّل `das-setup keys`</translation>
-    </message>
-    <message>
-        <source>Run `das-setup keys` to create a key pair for this cluster</source>
-        <translation>شغّل `das-setup keys` لإنشاء زوج مفاتيح لهذا العنقود</translation>
-    </message>
-    <message>
         <source>Anyone with a product pack could decrypt the traffic or impersonate a server.</source>
         <translation>يستطيع أي شخص لديه حزمة منتج فك تشفير حركة البيانات أو انتحال هوية خادم.</translation>
     </message>
@@ -7963,10 +7835,6 @@
     <message>
         <source>Java 8u192 reports &quot;Invalid keystore format&quot; for the files of current tools. DAS Setup also cannot read the certificate of a running node.</source>
         <translation>تعرض Java 8u192 الرسالة &quot;Invalid keystore format&quot; مع ملفات الأدوات الحديثة. كما لا يستطيع DAS Setup قراءة شهادة عقدة قيد التشغيل.</translation>
-    </message>
-    <message>
-        <source>With this keystore in the plan, run `das-setup keys` to convert it to JKS</source>
-        <translation>مع وجود مخزن المفاتيح هذا في الخطة، شغّل `das-setup keys` لتحويله إلى JKS</translation>
     </message>
     <message>
         <source>The certificate has expired on %1</source>
@@ -8081,10 +7949,6 @@
         <translation>من دونها لا تتم مزامنة أي شيء. هذه الملفات مفقودة: %1.</translation>
     </message>
     <message>
-        <source>Set security/ownAdminLogin, so that a password is generated</source>
-        <translation>عيّن security/ownAdminLogin، كي تُولَّد كلمة مرور</translation>
-    </message>
-    <message>
         <source>The plan keeps the default administrator password, admin</source>
         <translation>تُبقي الخطة على كلمة مرور المسؤول الافتراضية، admin</translation>
     </message>
@@ -8181,10 +8045,6 @@
         <translation>أضف معامل URL التالي: prepareThreshold=0، ثم انشر</translation>
     </message>
     <message>
-        <source>Drop the database, then run das-setup databases --create --tables, which adds the keys</source>
-        <translation>احذف قاعدة البيانات، ثم شغّل das-setup databases --create --tables، فهو يضيف المفاتيح</translation>
-    </message>
-    <message>
         <source>MySQL refuses the server&apos;s writes, because its binlog_format is STATEMENT</source>
         <translation>يرفض MySQL عمليات الكتابة من الخادم، لأن قيمة binlog_format فيه هي STATEMENT</translation>
     </message>
@@ -8195,14 +8055,6 @@
     <message>
         <source>PgBouncer refuses a parameter that the JDBC driver sends when it connects</source>
         <translation>يرفض PgBouncer معاملًا يرسله برنامج تشغيل JDBC عند الاتصال</translation>
-    </message>
-    <message>
-        <source>Run das-setup test, which names the setting that is needed</source>
-        <translation>شغّل das-setup test، فهو يحدد الإعداد المطلوب</translation>
-    </message>
-    <message>
-        <source>Run das-setup test, which names the tables and the statement that corrects them</source>
-        <translation>شغّل das-setup test، فهو يحدد الجداول والعبارة التي تصححها</translation>
     </message>
     <message>
         <source>Set binlog_format to ROW or MIXED in my.cnf. Restart MySQL, then the server</source>
@@ -8334,10 +8186,6 @@
         <translation>احتاجت إلى تشغيل ثانٍ لأنها ظلت تنتظر خوادم المهام الأخرى</translation>
     </message>
     <message>
-        <source>The plan sets registry/mount to &quot;replace&quot;. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. Remove that key from the plan to keep them.</source>
-        <translation>تعيّن الخطة registry/mount إلى &quot;replace&quot;. عندئذ يحذف الخادم الذي سبق أن عمل دون سجل الموارد المشترك لوحات معلوماته وإعداداته، ولا يستعيدها أي تراجع. أزل هذا المفتاح من الخطة للاحتفاظ بها.</translation>
-    </message>
-    <message>
         <source>Delete the dashboards and settings in the local registries?</source>
         <translation>هل تريد حذف لوحات المعلومات والإعدادات من سجلات الموارد المحلية؟</translation>
     </message>
@@ -8436,10 +8284,6 @@
     <message>
         <source>The server has stored its dashboards and some settings in its local registry. They are not copied.</source>
         <translation>خزّن الخادم لوحات معلوماته وبعض الإعدادات في سجل موارده المحلي. وهي لا تُنسخ.</translation>
-    </message>
-    <message>
-        <source>Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf</source>
-        <translation>انشر الخطة مرة أخرى. في العنقود المستورد، يذكر das-setup diff السطر الذي يجب إضافته إلى spark-defaults.conf</translation>
     </message>
     <message>
         <source>Harmless: a web application was deployed again, and one of its threads still runs</source>
@@ -8595,10 +8439,6 @@
     <message>
         <source>is already stopped</source>
         <translation>متوقفة بالفعل</translation>
-    </message>
-    <message>
-        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or use `das-setup stop` and `das-setup start`</source>
-        <translation>لم تتم إعادة تشغيل %1، لأن على %2 أن تحل محلها في هذه الأثناء ولا يُعرف إن كانت قيد التشغيل. شغّل تلك العقدة أولًا، أو استخدم `das-setup stop` ثم `das-setup start`</translation>
     </message>
     <message>
         <source>%1 is not a valid time limit</source>
@@ -8932,10 +8772,6 @@
         <translation>أخذ عقد من عنقود آخر</translation>
     </message>
     <message>
-        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the current key first, run `das-setup keys --from-nodes`.</source>
-        <translation>ستفقد العقد مفتاحها وتحصل على مفتاح آخر. لن يتمكن الناشرون الذين يثقون بالشهادة الحالية وحدها من الاتصال بعد ذلك. لحفظ المفتاح الحالي أولًا، شغّل `das-setup keys --from-nodes`.</translation>
-    </message>
-    <message>
         <source>Replace the key of the nodes?</source>
         <translation>هل تريد استبدال مفتاح العقد؟</translation>
     </message>
@@ -8956,24 +8792,12 @@
         <translation>نُشر العنقود عبر المضيف الوسيط %1</translation>
     </message>
     <message>
-        <source>It is not in the plan, because only the nodes have named it.</source>
-        <translation>ليس في الخطة، لأن العقد وحدها هي التي ذكرته.</translation>
-    </message>
-    <message>
-        <source>If you trust that host, enter it as ssh/jumpHost</source>
-        <translation>إذا كنت تثق بذلك المضيف، فأدخله في ssh/jumpHost</translation>
-    </message>
-    <message>
         <source>The files of the nodes do not match the plan that they have stored</source>
         <translation>لا تطابق ملفات العقد الخطة المحفوظة عليها</translation>
     </message>
     <message>
         <source>The imported plan has the values of the files.</source>
         <translation>تحتوي الخطة المستوردة على قيم الملفات.</translation>
-    </message>
-    <message>
-        <source>Review the differences with `das-setup diff`</source>
-        <translation>راجع الاختلافات باستخدام `das-setup diff`</translation>
     </message>
     <message>
         <source>Product</source>
@@ -9204,10 +9028,6 @@
         <translation>انقسام العنقود: تشكّل العقد عناقيد منفصلة (%1)</translation>
     </message>
     <message>
-        <source>Open the cluster port in both directions, and compare the members with das-setup diff. If the parts do not merge, restart the smaller one</source>
-        <translation>افتح منفذ العنقود في الاتجاهين، وقارن الأعضاء باستخدام das-setup diff. إذا لم تندمج الأجزاء، فأعد تشغيل أصغرها</translation>
-    </message>
-    <message>
         <source>Spark has stopped</source>
         <translation>توقف Spark</translation>
     </message>
@@ -9301,10 +9121,6 @@
     <message>
         <source>The start has failed, and the server does not try again until it is restarted</source>
         <translation>فشل التشغيل، ولن يحاول الخادم مجددًا حتى يعاد تشغيله</translation>
-    </message>
-    <message>
-        <source>Restart it: das-setup start</source>
-        <translation>أعد تشغيله: das-setup start</translation>
     </message>
     <message>
         <source>%1 is down</source>
@@ -9877,10 +9693,6 @@
         <translation>خوادم NameNode</translation>
     </message>
     <message>
-        <source>To import only some configuration files, name the product: das-setup import --product ID</source>
-        <translation>لاستيراد بعض ملفات الإعداد فقط، حدد المنتج: das-setup import --product ID</translation>
-    </message>
-    <message>
         <source>%1 has only a part of an installation</source>
         <translation>لدى %1 جزء من التثبيت فقط</translation>
     </message>
@@ -10057,10 +9869,6 @@
         <translation>فُقدت أحداث لأن خادم قاعدة البيانات كان احتياطيًا</translation>
     </message>
     <message>
-        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
-        <translation>شغّل das-setup test لفحص الامتيازات وإعدادات الخادم. إذا نجح بعد تبديل قاعدة البيانات فأعد تشغيل الخادم لأن مجمّعه ما زال يستخدم الخادم الأساسي القديم، وإلا فقارن rdbms-config.xml بالملف الأصلي</translation>
-    </message>
-    <message>
         <source>Spark&apos;s scripts create it at their first run. Check that a script has run, and that WSO2AM_STATS_DB leads to the same database in both products. With DAS 3.0, create the tables with API Manager&apos;s SQL script</source>
         <translation>تنشئه برامج Spark عند أول تشغيل. تحقق من تشغيل أحدها ومن أن WSO2AM_STATS_DB يشير إلى القاعدة نفسها في المنتجين. مع DAS 3.0 أنشئ الجداول ببرنامج SQL الخاص بـ API Manager</translation>
     </message>
@@ -10133,32 +9941,12 @@
         <translation>تحتفظ العقد المنشورة بمفتاحها. تحتاج عملية النشر الأولى ورزم العقد إلى الملف.</translation>
     </message>
     <message>
-        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
-        <translation>انسخ الملف إلى هنا، أو شغّل `das-setup keys --from-nodes`</translation>
-    </message>
-    <message>
         <source>locked by a deployment: %1</source>
         <translation>مقفلة بعملية نشر: %1</translation>
     </message>
     <message>
         <source>&quot;%1&quot;, logged at least from %2 to %3</source>
         <translation>&quot;%1&quot;، سُجّل على الأقل من %2 إلى %3</translation>
-    </message>
-    <message>
-        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. das-setup deploy --check tests the connection from each node</source>
-        <translation>أضف أسماء كل مضيفات HBase وZooKeeper إلى DNS أو ملف hosts. يختبر das-setup deploy --check الاتصال من كل عقدة</translation>
-    </message>
-    <message>
-        <source>Check address, port and firewall. das-setup deploy --check tests the connection from each node</source>
-        <translation>تحقق من العنوان والمنفذ وجدار الحماية. يختبر das-setup deploy --check الاتصال من كل عقدة</translation>
-    </message>
-    <message>
-        <source>Check the NameNode&apos;s name and port. das-setup deploy --check tests the connection from each node</source>
-        <translation>تحقق من اسم NameNode ومنفذه. يختبر das-setup deploy --check الاتصال من كل عقدة</translation>
-    </message>
-    <message>
-        <source>Read the SQL message in this line. Run das-setup test</source>
-        <translation>اقرأ رسالة SQL في هذا السطر. شغّل das-setup test</translation>
     </message>
     <message>
         <source>Another deployment has not finished (%1), so the nodes may still change.</source>
@@ -10437,10 +10225,6 @@
         <translation>أوقف خادمها وألغِ تركيب المجلد على مضيفها، ثم انشر مجددًا</translation>
     </message>
     <message>
-        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Fetch it with `das-setup keys --from-nodes`, then deploy again</source>
-        <translation>فات %1 تغييرٌ في المفتاح أو الشهادة، وتحتاج إلى مخزن المفاتيح. اجلبه بالأمر `das-setup keys --from-nodes` ثم انشر مجددًا</translation>
-    </message>
-    <message>
         <source>gets its own ID</source>
         <translation>تحصل على معرّف خاص بها</translation>
     </message>
@@ -10517,24 +10301,12 @@
         <translation>وفقًا لـ %1، نُشر العنقود بمستخدم SSH ‏%2</translation>
     </message>
     <message>
-        <source>It is not in the plan, because no other node confirms it.</source>
-        <translation>ليس في الخطة لأنه لا تؤكده أي عقدة أخرى.</translation>
-    </message>
-    <message>
-        <source>If that is your user, enter it as ssh/user</source>
-        <translation>إذا كان ذلك مستخدمك فأدخله في ssh/user</translation>
-    </message>
-    <message>
         <source>These nodes could not confirm the plan: %1</source>
         <translation>تعذر على هذه العقد تأكيد الخطة: %1</translation>
     </message>
     <message>
         <source>The plan is the newest one that the other nodes have stored.</source>
         <translation>الخطة هي أحدث ما خزّنته العقد الأخرى.</translation>
-    </message>
-    <message>
-        <source>Check their addresses, and run `das-setup diff` when they respond</source>
-        <translation>تحقق من عناوينها، وشغّل `das-setup diff` عندما تستجيب</translation>
     </message>
     <message>
         <source>The nodes have not all stored the same plan</source>
@@ -10591,10 +10363,6 @@
     <message>
         <source>Will the nodes start?</source>
         <translation>هل ستبدأ العقد؟</translation>
-    </message>
-    <message>
-        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or run `das-setup deploy --local` on each host.</source>
-        <translation>cluster/secureVault: لا يدعم النشر عبر SSH ميزة Secure Vault، التي تطلب كلمة مرور مخزن المفاتيح على كل مضيف. إذا كان لدى العقد Secure Vault، فأنشئ رزمًا، أو شغّل `das-setup deploy --local` على كل مضيف.</translation>
     </message>
     <message>
         <source>Optional: list single messages</source>
@@ -10753,10 +10521,6 @@
         <translation>اختر ملف zip من WSO2 أو مجلدًا فُك ضغطه حديثًا. نُشر %1 كعقدة، لذا ستأخذ نسخه إعدادات تلك العقدة</translation>
     </message>
     <message>
-        <source>DAS Setup does not turn Secure Vault on. Deploy without cluster/secureVault, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
-        <translation>لا يفعّل DAS Setup ميزة Secure Vault. انشر من دون cluster/secureVault، وشغّل ciphertool.sh من WSO2 على كل عقدة، ثم استورد العنقود</translation>
-    </message>
-    <message>
         <source>Secure Vault</source>
         <translation>Secure Vault</translation>
     </message>
@@ -10775,14 +10539,6 @@
     <message>
         <source>`das-setup databases` prints that SQL</source>
         <translation>يطبع `das-setup databases` عبارات SQL هذه</translation>
-    </message>
-    <message>
-        <source>%1 is a standalone server without an address; create a bundle, or deploy into its folder on its host</source>
-        <translation>%1 خادم مستقل بلا عنوان؛ أنشئ رزمة، أو انشر في مجلده على مضيفه</translation>
-    </message>
-    <message>
-        <source>A deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or deploy into the folder on each host.</source>
-        <translation>لا يدعم النشر عبر SSH ميزة Secure Vault، التي تطلب كلمة مرور مخزن المفاتيح على كل مضيف. إذا كان لدى العقد Secure Vault، فأنشئ رزمًا، أو انشر في المجلد على كل مضيف.</translation>
     </message>
     <message>
         <source>Firewall administrator</source>
@@ -10861,50 +10617,6 @@
         <translation>يثقون بالشهادة، ويُدخلون عنوان URL للمستقبِل.</translation>
     </message>
     <message>
-        <source>Enter the keystore password on the Security page</source>
-        <translation>أدخل كلمة مرور مخزن المفاتيح في صفحة الأمان</translation>
-    </message>
-    <message>
-        <source>A keystore in the PKCS12 format cannot be read without its password; convert it on the Security page</source>
-        <translation>لا يمكن قراءة مخزن مفاتيح بتنسيق PKCS12 دون كلمة مروره؛ حوّله في صفحة الأمان</translation>
-    </message>
-    <message>
-        <source>Enter the password of %1 on the Databases page</source>
-        <translation>أدخل كلمة مرور %1 في صفحة قواعد البيانات</translation>
-    </message>
-    <message>
-        <source>Give the cluster its own key pair on the Security page</source>
-        <translation>امنح العنقود زوج مفاتيح خاصًا به في صفحة الأمان</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
-        <translation>مع وجود مخزن المفاتيح في الخطة، انقر على &quot;تجديد الشهادة&quot; في صفحة الأمان</translation>
-    </message>
-    <message>
-        <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again</source>
-        <translation>تحتفظ العقدة بميزة Secure Vault التي لا تذكرها الخطة. استورد العنقود من جديد</translation>
-    </message>
-    <message>
-        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Copy it to this computer, then deploy again</source>
-        <translation>فات %1 تغييرٌ في المفتاح أو الشهادة، وتحتاج إلى مخزن المفاتيح. انسخه إلى هذا الحاسوب ثم انشر مجددًا</translation>
-    </message>
-    <message>
-        <source>Download or choose its jar on the Review page</source>
-        <translation>نزّل ملف jar الخاص به أو اختره في صفحة المراجعة</translation>
-    </message>
-    <message>
-        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them.</source>
-        <translation>تُحلّ الخطة سجل الموارد المشترك محل السجلات المحلية. عندئذ يحذف الخادم الذي سبق أن عمل دون سجل الموارد المشترك لوحات معلوماته وإعداداته، ولا يستعيدها أي تراجع.</translation>
-    </message>
-    <message>
-        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect.</source>
-        <translation>ستفقد العقد مفتاحها وتحصل على مفتاح آخر. لن يتمكن الناشرون الذين يثقون بالشهادة الحالية وحدها من الاتصال بعد ذلك.</translation>
-    </message>
-    <message>
-        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers</source>
-        <translation>لم تتم إعادة تشغيل %1، لأن على %2 أن تحل محلها في هذه الأثناء ولا يُعرف إن كانت قيد التشغيل. شغّل تلك العقدة أولًا، أو أوقف كل الخوادم ثم شغّلها</translation>
-    </message>
-    <message>
         <source>%1: a deployment would write &quot;%2&quot;</source>
         <translation>%1: ستكتب عملية النشر القيمة &quot;%2&quot;</translation>
     </message>
@@ -10913,28 +10625,8 @@
         <translation>%1: ستغيّر عملية النشر القيمة &quot;%2&quot; إلى &quot;%3&quot;</translation>
     </message>
     <message>
-        <source>DAS Setup does not turn Secure Vault on. Deploy without it, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
-        <translation>لا يفعّل DAS Setup ميزة Secure Vault. انشر من دونها، وشغّل ciphertool.sh من WSO2 على كل عقدة، ثم استورد العنقود</translation>
-    </message>
-    <message>
-        <source>Download %1</source>
-        <translation>نزّل %1</translation>
-    </message>
-    <message>
-        <source>Download them</source>
-        <translation>نزّلها</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
-        <translation>مع وجود مخزن المفاتيح في الخطة، انقر على &quot;تحويل إلى JKS&quot; في صفحة الأمان</translation>
-    </message>
-    <message>
         <source>Generate a password</source>
         <translation>توليد كلمة مرور</translation>
-    </message>
-    <message>
-        <source>Anyone can sign in to the management console, unless you supply another password with every deployment.</source>
-        <translation>يستطيع أي شخص تسجيل الدخول إلى وحدة تحكم الإدارة، ما لم تقدّم كلمة مرور أخرى مع كل عملية نشر.</translation>
     </message>
     <message>
         <source>Enter their IP addresses under Host names</source>
@@ -11214,70 +10906,6 @@
         <translation>تعذّر تسجيل الدخول</translation>
     </message>
     <message>
-        <source>Click Review and deploy on a page with settings, which compares the nodes&apos; files with the plan</source>
-        <translation>انقر على «المراجعة والنشر» في إحدى صفحات الإعدادات لمقارنة ملفات العقد بالخطة</translation>
-    </message>
-    <message>
-        <source>Deploy the cluster again. Its review names any line that you must add yourself</source>
-        <translation>انشر العنقود مرة أخرى. تذكر المراجعة أي سطر عليك إضافته بنفسك</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Databases page, which names the cause</source>
-        <translation>اختبر الاتصال في صفحة قواعد البيانات، فهي تذكر السبب</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Databases page. If it passes after a switchover of the database, restart the server</source>
-        <translation>اختبر الاتصال في صفحة قواعد البيانات. إذا نجح بعد تبديل قاعدة البيانات، فأعد تشغيل الخادم</translation>
-    </message>
-    <message>
-        <source>Create the database on the Databases page</source>
-        <translation>أنشئ قاعدة البيانات في صفحة قواعد البيانات</translation>
-    </message>
-    <message>
-        <source>Drop the database, then create it on the Databases page, which adds the keys</source>
-        <translation>احذف قاعدة البيانات، ثم أنشئها في صفحة قواعد البيانات، فتُضاف المفاتيح</translation>
-    </message>
-    <message>
-        <source>Check names, ports and firewalls. Check hosts on the Nodes page tests the connection from each node</source>
-        <translation>تحقق من الأسماء والمنافذ وجدران الحماية. يختبر «فحص المضيفات» في صفحة العقد الاتصال من كل عقدة</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Synchronizer page, which checks the user&apos;s permissions</source>
-        <translation>اختبر الاتصال في صفحة المُزامِن، فهي تفحص أذونات المستخدم</translation>
-    </message>
-    <message>
-        <source>Free the node&apos;s cluster port, deploy again, and restart the node</source>
-        <translation>حرّر منفذ العنقود للعقدة، وانشر مرة أخرى، ثم أعد تشغيل العقدة</translation>
-    </message>
-    <message>
-        <source>Open the cluster port in both directions, and deploy again. If the parts do not merge, restart the smaller one</source>
-        <translation>افتح منفذ العنقود في الاتجاهين، وانشر مرة أخرى. إذا لم تندمج الأجزاء، فأعد تشغيل الأصغر</translation>
-    </message>
-    <message>
-        <source>Restart the server</source>
-        <translation>أعد تشغيل الخادم</translation>
-    </message>
-    <message>
-        <source>Start the node, or check where log4j.properties sends the log</source>
-        <translation>شغّل العقدة، أو تحقق من المكان الذي يرسل إليه log4j.properties السجل</translation>
-    </message>
-    <message>
-        <source>Renew or replace the certificate on the Security page, then deploy</source>
-        <translation>جدّد الشهادة أو استبدلها في صفحة الأمان، ثم انشر</translation>
-    </message>
-    <message>
-        <source>Copy the keystore to this computer</source>
-        <translation>انسخ مخزن المفاتيح إلى هذا الحاسوب</translation>
-    </message>
-    <message>
-        <source>Check their addresses, and review the cluster when they respond</source>
-        <translation>تحقق من عناوينها، وراجع العنقود عندما تستجيب</translation>
-    </message>
-    <message>
-        <source>Enter the days to keep events on the Event store page</source>
-        <translation>أدخل أيام الاحتفاظ بالأحداث في صفحة مخزن الأحداث</translation>
-    </message>
-    <message>
         <source>Use this jump host</source>
         <translation>استخدام مضيف القفز هذا</translation>
     </message>
@@ -11288,10 +10916,6 @@
     <message>
         <source>Give the cluster its own key pair</source>
         <translation>امنح العنقود زوج مفاتيح خاصًا به</translation>
-    </message>
-    <message>
-        <source>Choose the whole installation folder</source>
-        <translation>اختر مجلد التثبيت بأكمله</translation>
     </message>
     <message>
         <source>Nothing is left to do. The test found all of them.</source>
@@ -11395,10 +11019,6 @@
     <message>
         <source>Searches can miss the events %1</source>
         <translation>قد يغفل البحث الأحداث %1</translation>
-    </message>
-    <message>
-        <source>When all indexers run, index them again: das-setup reindex</source>
-        <translation>عندما تعمل كل المفهرسات، أعد فهرستها: das-setup reindex</translation>
     </message>
     <message>
         <source>This happened while the server stopped. %1</source>
@@ -11564,14 +11184,6 @@
         <translation>قد يغفل البحث الأحداث %1. %2.</translation>
     </message>
     <message>
-        <source>To index them later, run: das-setup reindex</source>
-        <translation>لفهرستها لاحقًا، شغّل: das-setup reindex</translation>
-    </message>
-    <message>
-        <source>To index them later, click Index again on the Cluster page.</source>
-        <translation>لفهرستها لاحقًا، انقر على «إعادة الفهرسة» في صفحة العنقود.</translation>
-    </message>
-    <message>
         <source>At the end, the events that searches could miss are indexed again.</source>
         <translation>في النهاية تُعاد فهرسة الأحداث التي قد يغفلها البحث.</translation>
     </message>
@@ -11620,10 +11232,6 @@
         <translation>الجداول</translation>
     </message>
     <message>
-        <source>When all indexers run, click Index again on the Cluster page</source>
-        <translation>عندما تعمل كل المفهرسات، انقر على «إعادة الفهرسة» في صفحة العنقود</translation>
-    </message>
-    <message>
         <source>A datasource could not be loaded</source>
         <translation>تعذّر تحميل مصدر بيانات</translation>
     </message>
@@ -11634,10 +11242,6 @@
     <message>
         <source>Another running server holds the index, so new events are not indexed</source>
         <translation>يحتجز خادم عامل آخر الفهرس، لذا لا تُفهرس الأحداث الجديدة</translation>
-    </message>
-    <message>
-        <source>Check that all indexers run, then index those events again: das-setup reindex</source>
-        <translation>تحقق من أن كل المفهرسات تعمل، ثم أعد فهرسة تلك الأحداث: das-setup reindex</translation>
     </message>
     <message>
         <source>Check that the event store runs, and read the cause below this line</source>
@@ -11848,14 +11452,6 @@
         <translation>إعدادات مجمع الاتصالات</translation>
     </message>
     <message>
-        <source>To download %1 (%2), add --fetch-jars when you deploy or create bundles</source>
-        <translation>لتنزيل %1 (%2)، أضف --fetch-jars عند النشر أو إنشاء الحزم</translation>
-    </message>
-    <message>
-        <source>To download them, add --fetch-jars when you deploy or create bundles</source>
-        <translation>لتنزيلها، أضف --fetch-jars عند النشر أو إنشاء الحزم</translation>
-    </message>
-    <message>
         <source>They would be written into the nodes&apos; files and into the certificate.</source>
         <translation>ستُكتب في ملفات العقد وفي الشهادة.</translation>
     </message>
@@ -11916,10 +11512,6 @@
         <translation>في %1، قد يوقف اسم بولندي أو صيني كل الإحصاءات، والأسماء التي تختلف في حالة الأحرف فقط تستبدل أعداد بعضها</translation>
     </message>
     <message>
-        <source>Convert its tables with the SQL statements that das-setup test --json prints as “conversion”. The troubleshooting guide explains the steps</source>
-        <translation>حوّل جداولها بعبارات SQL التي يطبعها das-setup test --json باسم conversion. يشرح دليل استكشاف الأخطاء الخطوات</translation>
-    </message>
-    <message>
         <source>The JDBC driver may replace Polish or Chinese letters with question marks in %1</source>
         <translation>قد يستبدل برنامج تشغيل JDBC الأحرف البولندية أو الصينية بعلامات استفهام في %1</translation>
     </message>
@@ -11936,16 +11528,8 @@
         <translation>يتعذر على جدول ملخصات تخزين أحرف أحد الأسماء، لذا يفشل كل تشغيل لبرنامجه النصي</translation>
     </message>
     <message>
-        <source>Convert the table to the character set binary. For API Manager&apos;s statistics, das-setup test gives the statements</source>
-        <translation>حوّل الجدول إلى مجموعة الأحرف binary. لإحصاءات API Manager، يعطي das-setup test العبارات</translation>
-    </message>
-    <message>
         <source>Drop the database and create it with CHARACTER SET binary. Its tables appear after some minutes</source>
         <translation>احذف قاعدة البيانات وأنشئها باستخدام CHARACTER SET binary. تظهر جداولها بعد بضع دقائق</translation>
-    </message>
-    <message>
-        <source>Grant that user read, write and create on the namespace default, then restart the server. das-setup test prints the grant</source>
-        <translation>امنح ذلك المستخدم القراءة والكتابة والإنشاء في مساحة الأسماء default، ثم أعد تشغيل الخادم. يطبع das-setup test أمر المنح</translation>
     </message>
     <message>
         <source>HBase has access control, and refuses the server&apos;s user</source>
@@ -11974,10 +11558,6 @@
     <message>
         <source>For the same reason</source>
         <translation>للسبب نفسه</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Event store page, which names the grant. Then restart the server</source>
-        <translation>اختبر الاتصال في صفحة مخزن الأحداث، فهي تذكر أمر المنح. ثم أعد تشغيل الخادم</translation>
     </message>
     <message>
         <source>Start that DataNode. Then restart HBase&apos;s region servers, which can keep refusing events, and its master if that has stopped</source>
@@ -12056,14 +11636,6 @@
         <translation>ستكون للعقد قيم مختلفة لـ %1 (%2).</translation>
     </message>
     <message>
-        <source>To give all nodes the same password, deploy once with the current one in --secrets FILE.</source>
-        <translation>لتوحيد كلمة المرور على كل العقد، انشر مرة واحدة مع كلمة المرور الحالية في --secrets FILE.</translation>
-    </message>
-    <message>
-        <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page.</source>
-        <translation>لتوحيد كلمة المرور على كل العقد، أدخل الحالية ثم انشر. أدخل كلمة مرور المسؤول في صفحة الأمان، وغيرها عبر &quot;تغيير كلمة المرور&quot; في صفحة المراجعة.</translation>
-    </message>
-    <message>
         <source>DAS Setup passes only known characters to ssh and sudo.</source>
         <translation>لا يمرر DAS Setup إلى ssh و sudo إلا المحارف المعروفة.</translation>
     </message>
@@ -12086,14 +11658,6 @@
     <message>
         <source>USER@HOST of a node, the installation folders of all nodes or unpacked copies of their configuration, or their parent folder</source>
         <translation>USER@HOST لإحدى العقد، أو مجلدات تثبيت كل العقد أو نسخ مفكوكة الضغط من إعداداتها، أو مجلدها الأب</translation>
-    </message>
-    <message>
-        <source>The files of the imported node %1 are not on this computer. Use SSH, or enter an unpacked copy of its configuration as its &quot;localFolder&quot;</source>
-        <translation>ملفات العقدة المستوردة %1 ليست على هذا الحاسوب. استخدم SSH، أو أدخل نسخة مفكوكة الضغط من إعداداتها في &quot;localFolder&quot; الخاص بها</translation>
-    </message>
-    <message>
-        <source>The files of the imported node %1 are not on this computer. Deploy over SSH, or choose an unpacked copy of its configuration under &quot;Into DAS_HOME folders&quot;</source>
-        <translation>ملفات العقدة المستوردة %1 ليست على هذا الحاسوب. انشر عبر SSH، أو اختر نسخة مفكوكة الضغط من إعداداتها ضمن «في مجلدات DAS_HOME»</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or import a copy of the configuration of %2</source>
@@ -12124,28 +11688,12 @@
         <translation>فُحصت قيم الخطة فقط، ولم تُفحص ملفات %1</translation>
     </message>
     <message>
-        <source>Compare the plan with the nodes: `das-setup diff`</source>
-        <translation>قارن الخطة بالعقد: `das-setup diff`</translation>
-    </message>
-    <message>
-        <source>Compare the plan with the nodes on the Review page</source>
-        <translation>قارن الخطة بالعقد في صفحة المراجعة</translation>
-    </message>
-    <message>
         <source>Use the original pack. To change installed nodes, import them</source>
         <translation>استخدم الحزمة الأصلية. لتغيير عقد مثبّتة، استوردها</translation>
     </message>
     <message>
         <source>Compared with copies of the nodes&apos; configuration. The nodes were not asked.</source>
         <translation>قورنت بنسخ من إعدادات العقد. لم تُستعلم العقد.</translation>
-    </message>
-    <message>
-        <source>This is only a copy of the configuration of %1. Create bundles, deploy over SSH, or enter its installation folder as its &quot;localFolder&quot;</source>
-        <translation>هذه مجرد نسخة من إعدادات %1. أنشئ رزمًا، أو انشر عبر SSH. أو أدخل مجلد التثبيت بوصفه &quot;localFolder&quot;</translation>
-    </message>
-    <message>
-        <source>This is only a copy of the configuration of %1. Create bundles, or deploy over SSH</source>
-        <translation>هذه مجرد نسخة من إعدادات %1. أنشئ رزمًا، أو انشر عبر SSH</translation>
     </message>
     <message>
         <source>The bundle of an imported node changes its present installation. To install a node anew, remove &quot;importedFrom&quot;, &quot;imported&quot; and &quot;localFolder&quot; from its entry, and name another node in &quot;like&quot;.</source>
@@ -12468,14 +12016,6 @@
         <translation>انشر الخطة. إذا كانت لدى العقد بالفعل، فأزل أي خيار -Duser.timezone آخر من بيئة الخوادم وأمر تشغيلها. ثم أوقف كل الخوادم وشغّلها من جديد</translation>
     </message>
     <message>
-        <source>Set cluster/timeZone in the plan, or give all hosts one time zone</source>
-        <translation>عيّن cluster/timeZone في الخطة، أو اجعل لكل المضيفات منطقة زمنية واحدة</translation>
-    </message>
-    <message>
-        <source>Enter a time zone on the Nodes page, or give all hosts one time zone</source>
-        <translation>أدخل منطقة زمنية في صفحة العقد، أو اجعل لكل المضيفات منطقة زمنية واحدة</translation>
-    </message>
-    <message>
         <source>The time zone is %1 on %2, but %3 on %4</source>
         <translation>المنطقة الزمنية هي %1 على %2، لكنها %3 على %4</translation>
     </message>
@@ -12646,14 +12186,6 @@
         <translation>مخزن مفاتيح العنقود مطلوب، لكنه ليس على هذا الحاسوب. اطلب الملف وكلمة مروره ممن أنشأه، وانسخه إلى %1. عند توفر الوصول عبر SSH، يجلب `das-setup keys --from-nodes` كليهما</translation>
     </message>
     <message>
-        <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1</source>
-        <translation>مخزن مفاتيح العنقود مطلوب، لكنه ليس على هذا الحاسوب. اطلب الملف وكلمة مروره ممن أنشأه، وانسخه إلى %1</translation>
-    </message>
-    <message>
-        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
-        <translation>جدّدها بالمفتاح نفسه: مع وجود مخزن المفاتيح في الخطة، شغّل `das-setup keys --renew` ثم انشر</translation>
-    </message>
-    <message>
         <source>The folders %1 and %2 can still have passwords of Secure Vault in plain text. Delete both, and any earlier bundles. The earlier deployments can then no longer be undone</source>
         <translation>ربما لا يزال المجلدان %1 و%2 يحتويان على كلمات مرور Secure Vault نصًا عاديًا. احذفهما واحذف أي رزم سابقة. لن يمكن بعد ذلك التراجع عن عمليات النشر السابقة</translation>
     </message>
@@ -12704,14 +12236,6 @@
     <message>
         <source>These nodes have no backup of the last deployment: %1. The undo therefore takes back all deployments, and restores the original files. To take back less, deploy an earlier plan instead.</source>
         <translation>ليس لدى هذه العقد نسخة احتياطية لآخر عملية نشر: %1. لذا يشمل التراجع كل عمليات النشر، ويستعيد الملفات الأصلية. للتراجع عن قدر أقل، انشر خطة أقدم بدلًا من ذلك.</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster. To save the key first, run `das-setup keys --from-nodes`.</source>
-        <translation>يتراجع هذا عن عملية النشر الأولى لعقدة واحدة على الأقل. تفقد تلك العقدة الإعدادات وكلمات المرور والمفتاح التي كتبها DAS Setup. وإذا كانت قد أُعدّت من حزمة المنتج، فإنها تغادر العنقود. لحفظ المفتاح أولًا، شغّل `das-setup keys --from-nodes`.</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster.</source>
-        <translation>يتراجع هذا عن عملية النشر الأولى لعقدة واحدة على الأقل. تفقد تلك العقدة الإعدادات وكلمات المرور والمفتاح التي كتبها DAS Setup. وإذا كانت قد أُعدّت من حزمة المنتج، فإنها تغادر العنقود.</translation>
     </message>
     <message>
         <source>Undo the first deployment of these nodes?</source>
@@ -13082,14 +12606,6 @@
         <translation>التراجع: %1</translation>
     </message>
     <message>
-        <source>Use a supported pattern</source>
-        <translation>استخدم نمطًا مدعومًا</translation>
-    </message>
-    <message>
-        <source>On the Nodes page, let each new node take the settings of a running node</source>
-        <translation>في صفحة العقد، اجعل كل عقدة جديدة تأخذ إعدادات عقدة عاملة</translation>
-    </message>
-    <message>
         <source>%1 is not a NameNode: %2</source>
         <translation>%1 ليس NameNode: %2</translation>
     </message>
@@ -13156,6 +12672,290 @@
     <message>
         <source>Prints a log to the standard error output</source>
         <translation>يطبع سجلًا إلى مخرج الأخطاء القياسي</translation>
+    </message>
+    <message>
+        <source>a plan cannot contain a password; remove it, and enter it in the window, or use --secrets FILE or the environment</source>
+        <translation>لا يمكن أن تحتوي الخطة على كلمة مرور؛ أزلها وأدخلها في النافذة، أو استخدم --secrets FILE أو متغيرات البيئة</translation>
+    </message>
+    <message>
+        <source>Enter a datasource; the Review page and `das-setup diff` show where</source>
+        <translation>أدخل مصدر بيانات؛ لمعرفة الموضع راجع صفحة المراجعة أو `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Add the mount; the Review page and `das-setup diff` show it</source>
+        <translation>أضف نقطة التركيب؛ للاطلاع عليها راجع صفحة المراجعة أو `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>List the tables in purge-include-tables, or enter the days to keep events on the Event store page (eventStore.keepDays in the plan file)</source>
+        <translation>أدرج الجداول في purge-include-tables، أو أدخل أيام الاحتفاظ بالأحداث في صفحة مخزن الأحداث (eventStore.keepDays في ملف الخطة)</translation>
+    </message>
+    <message>
+        <source>Enter the days to keep events on the Event store page (eventStore.keepDays in the plan file). That purges only the tables of raw events</source>
+        <translation>أدخل أيام الاحتفاظ بالأحداث في صفحة مخزن الأحداث (eventStore.keepDays في ملف الخطة). فذلك يطهّر جداول الأحداث الخام فقط</translation>
+    </message>
+    <message>
+        <source>Choose the whole installation folder. To import only some configuration files, name the product: das-setup import --product ID</source>
+        <translation>اختر مجلد التثبيت بأكمله. لاستيراد بعض ملفات الإعداد فقط، حدد المنتج: das-setup import --product ID</translation>
+    </message>
+    <message>
+        <source>Review the change: open the Review page, or run `das-setup diff`</source>
+        <translation>راجع التغيير: افتح صفحة المراجعة، أو شغّل `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because only the nodes have named it. Use it only if you trust that host (ssh/jumpHost in the plan file).</source>
+        <translation>ليس في الخطة، لأن العقد وحدها هي التي ذكرته. استخدمه فقط إذا كنت تثق بذلك المضيف (ssh/jumpHost في ملف الخطة).</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because no other node confirms it. Use it only if that is your user (ssh/user in the plan file).</source>
+        <translation>ليس في الخطة لأنه لا تؤكده أي عقدة أخرى. استخدمه فقط إذا كان هو مستخدمك (ssh/user في ملف الخطة).</translation>
+    </message>
+    <message>
+        <source>Check their addresses. When they respond, open the Review page, or run `das-setup diff`</source>
+        <translation>تحقق من عناوينها. عندما تستجيب، افتح صفحة المراجعة، أو شغّل `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Review the differences: open the Review page, or run `das-setup diff`</source>
+        <translation>راجع الاختلافات: افتح صفحة المراجعة، أو شغّل `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar to the plan, or download it on the Review page or with --fetch-jars</source>
+        <translation>أضف ملف jar لبرنامج التشغيل إلى الخطة، أو نزّله في صفحة المراجعة أو باستخدام --fetch-jars</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or deploy into its folder on its host (`das-setup deploy --local`)</source>
+        <translation>%1 خادم مستقل بلا عنوان؛ أنشئ رزمة، أو انشر في مجلده على مضيفه (`das-setup deploy --local`)</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or deploy into the folder on each host (`das-setup deploy --local`).</source>
+        <translation>لا يدعم النشر عبر SSH ميزة Secure Vault، التي تطلب كلمة مرور مخزن المفاتيح على كل مضيف. إذا كان لدى العقد Secure Vault، فأنشئ رزمًا، أو انشر في المجلد على كل مضيف (`das-setup deploy --local`).</translation>
+    </message>
+    <message>
+        <source>To index them later, click Index again on the Cluster page, or run `das-setup reindex`.</source>
+        <translation>لفهرستها لاحقًا، انقر على «إعادة الفهرسة» في صفحة العنقود، أو شغّل `das-setup reindex`.</translation>
+    </message>
+    <message>
+        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers (`das-setup stop`, `das-setup start`)</source>
+        <translation>لم تتم إعادة تشغيل %1، لأن على %2 أن تحل محلها في هذه الأثناء ولا يُعرف إن كانت قيد التشغيل. شغّل تلك العقدة أولًا، أو أوقف كل الخوادم ثم شغّلها (`das-setup stop`, `das-setup start`)</translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, and compare the members (on the Review page, or with `das-setup diff`). If the parts do not merge, restart the smaller one</source>
+        <translation>افتح منفذ العنقود في الاتجاهين، وقارن الأعضاء (في صفحة المراجعة، أو باستخدام `das-setup diff`). إذا لم تندمج الأجزاء، فأعد تشغيل أصغرها</translation>
+    </message>
+    <message>
+        <source>Compare the node&apos;s files with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>قارن ملفات العقدة بالخطة: افتح صفحة المراجعة، أو شغّل `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>When all indexers run, click Index again on the Cluster page, or run `das-setup reindex`</source>
+        <translation>عندما تعمل كل المفهرسات، انقر على «إعادة الفهرسة» في صفحة العنقود، أو شغّل `das-setup reindex`</translation>
+    </message>
+    <message>
+        <source>Free port %1, compare axis2.xml with the plan (on the Review page, or with `das-setup diff`), then restart the node</source>
+        <translation>حرّر المنفذ %1، وقارن axis2.xml بالخطة (في صفحة المراجعة، أو باستخدام `das-setup diff`)، ثم أعد تشغيل العقدة</translation>
+    </message>
+    <message>
+        <source>Compare domain, addresses and members (on the Review page, or with `das-setup diff`). Open the cluster port in both directions</source>
+        <translation>قارن النطاق والعناوين والأعضاء (في صفحة المراجعة، أو باستخدام `das-setup diff`). افتح منفذ العنقود في الاتجاهين</translation>
+    </message>
+    <message>
+        <source>Compare event-processor.xml with the plan (on the Review page, or with `das-setup diff`), and find errors above this line</source>
+        <translation>قارن event-processor.xml بالخطة (في صفحة المراجعة، أو باستخدام `das-setup diff`)، وابحث عن الأخطاء فوق هذا السطر</translation>
+    </message>
+    <message>
+        <source>Set AutoCommit to false on this node: deploy the plan again</source>
+        <translation>اضبط AutoCommit على false في هذه العقدة: انشر الخطة مرة أخرى</translation>
+    </message>
+    <message>
+        <source>Start the node, or check where log4j.properties sends the log. On the command line, choose its log with --logs %1=FILE</source>
+        <translation>شغّل العقدة، أو تحقق من المكان الذي يرسل إليه log4j.properties السجل. في سطر الأوامر، اختر سجلها باستخدام --logs %1=FILE</translation>
+    </message>
+    <message>
+        <source>Restart the server (`das-setup start`)</source>
+        <translation>أعد تشغيل الخادم (`das-setup start`)</translation>
+    </message>
+    <message>
+        <source>Enter a time zone on the Nodes page (cluster/timeZone in the plan file), or give all hosts one time zone</source>
+        <translation>أدخل منطقة زمنية في صفحة العقد (cluster/timeZone في ملف الخطة)، أو اجعل لكل المضيفات منطقة زمنية واحدة</translation>
+    </message>
+    <message>
+        <source>This is only a copy of the configuration of %1. Create bundles, deploy over SSH, or choose its installation folder under &quot;Into DAS_HOME folders&quot; (&quot;localFolder&quot; in the plan file)</source>
+        <translation>هذه مجرد نسخة من إعدادات %1. أنشئ رزمًا، أو انشر عبر SSH، أو اختر مجلد تثبيتها ضمن «في مجلدات DAS_HOME» (&quot;localFolder&quot; في ملف الخطة)</translation>
+    </message>
+    <message>
+        <source>The files of the imported node %1 are not on this computer. Deploy over SSH, or choose an unpacked copy of its configuration under &quot;Into DAS_HOME folders&quot; (&quot;localFolder&quot; in the plan file)</source>
+        <translation>ملفات العقدة المستوردة %1 ليست على هذا الحاسوب. انشر عبر SSH، أو اختر نسخة مفكوكة الضغط من إعداداتها ضمن «في مجلدات DAS_HOME» (&quot;localFolder&quot; في ملف الخطة)</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Enter the keystore password on the Security page, or use --secrets FILE</source>
+        <translation>%1 مفقودة. أدخل كلمة مرور مخزن المفاتيح في صفحة الأمان، أو استخدم --secrets FILE</translation>
+    </message>
+    <message>
+        <source>A keystore in the PKCS12 format cannot be read without its password; convert it on the Security page, or run `das-setup keys`</source>
+        <translation>لا يمكن قراءة مخزن مفاتيح بتنسيق PKCS12 دون كلمة مروره؛ حوّله في صفحة الأمان، أو شغّل `das-setup keys`</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Enter this password in the window, or use --secrets FILE</source>
+        <translation>%1 مفقودة. أدخل كلمة المرور هذه في النافذة، أو استخدم --secrets FILE</translation>
+    </message>
+    <message>
+        <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page. On the command line, use --secrets FILE.</source>
+        <translation>لتوحيد كلمة المرور على كل العقد، أدخل الحالية ثم انشر. أدخل كلمة مرور المسؤول في صفحة الأمان، وغيرها عبر &quot;تغيير كلمة المرور&quot; في صفحة المراجعة. في سطر الأوامر، استخدم --secrets FILE.</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not turn Secure Vault on. Deploy without it (cluster/secureVault in the plan file), run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
+        <translation>لا يفعّل DAS Setup ميزة Secure Vault. انشر من دونها (cluster/secureVault في ملف الخطة)، وشغّل ciphertool.sh من WSO2 على كل عقدة، ثم استورد العنقود</translation>
+    </message>
+    <message>
+        <source>Renew it with the same key: with the keystore in the plan, click Renew certificate on the Security page, or run `das-setup keys --renew`. Then deploy</source>
+        <translation>جدّدها بالمفتاح نفسه: مع وجود مخزن المفاتيح في الخطة، انقر على &quot;تجديد الشهادة&quot; في صفحة الأمان، أو شغّل `das-setup keys --renew`. ثم انشر</translation>
+    </message>
+    <message>
+        <source>Give the cluster its own key pair on the Security page, or run `das-setup keys`</source>
+        <translation>امنح العنقود زوج مفاتيح خاصًا به في صفحة الأمان، أو شغّل `das-setup keys`</translation>
+    </message>
+    <message>
+        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. To keep them, remove registry/mount from the plan file.</source>
+        <translation>تُحلّ الخطة سجل الموارد المشترك محل السجلات المحلية. عندئذ يحذف الخادم الذي سبق أن عمل دون سجل الموارد المشترك لوحات معلوماته وإعداداته، ولا يستعيدها أي تراجع. للاحتفاظ بها، أزل registry/mount من ملف الخطة.</translation>
+    </message>
+    <message>
+        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the key first, copy the keystore from a node, or run `das-setup keys --from-nodes`.</source>
+        <translation>ستفقد العقد مفتاحها وتحصل على مفتاح آخر. لن يتمكن الناشرون الذين يثقون بالشهادة الحالية وحدها من الاتصال بعد ذلك. لحفظ المفتاح أولًا، انسخ مخزن المفاتيح من إحدى العقد، أو شغّل `das-setup keys --from-nodes`.</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster. To save the key first, copy the keystore from a node, or run `das-setup keys --from-nodes`.</source>
+        <translation>يتراجع هذا عن عملية النشر الأولى لعقدة واحدة على الأقل. تفقد تلك العقدة الإعدادات وكلمات المرور والمفتاح التي كتبها DAS Setup. وإذا كانت قد أُعدّت من حزمة المنتج، فإنها تغادر العنقود. لحفظ المفتاح أولًا، انسخ مخزن المفاتيح من إحدى العقد، أو شغّل `das-setup keys --from-nodes`.</translation>
+    </message>
+    <message>
+        <source>Use a supported pattern (%1)</source>
+        <translation>استخدم نمطًا مدعومًا (%1)</translation>
+    </message>
+    <message>
+        <source>To download %1 (%2), click Download on the Review page, or add --fetch-jars when you deploy or create bundles</source>
+        <translation>لتنزيل %1 (%2)، انقر على «تنزيل» في صفحة المراجعة، أو أضف --fetch-jars عند النشر أو إنشاء الحزم</translation>
+    </message>
+    <message>
+        <source>To download them, click Download on the Review page, or add --fetch-jars when you deploy or create bundles</source>
+        <translation>لتنزيلها، انقر على «تنزيل» في صفحة المراجعة، أو أضف --fetch-jars عند النشر أو إنشاء الحزم</translation>
+    </message>
+    <message>
+        <source>Copy the keystore to this computer, or run `das-setup keys --from-nodes`</source>
+        <translation>انسخ مخزن المفاتيح إلى هذا الحاسوب، أو شغّل `das-setup keys --from-nodes`</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Convert to JKS on the Security page, or run `das-setup keys`</source>
+        <translation>مع وجود مخزن المفاتيح في الخطة، انقر على &quot;تحويل إلى JKS&quot; في صفحة الأمان، أو شغّل `das-setup keys`</translation>
+    </message>
+    <message>
+        <source>Compare the plan with the nodes on the Review page, or run `das-setup diff`</source>
+        <translation>قارن الخطة بالعقد في صفحة المراجعة، أو شغّل `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>On the Nodes page, let each new node take the settings of a running node (&quot;like&quot; in the plan file)</source>
+        <translation>في صفحة العقد، اجعل كل عقدة جديدة تأخذ إعدادات عقدة عاملة (&quot;like&quot; في ملف الخطة)</translation>
+    </message>
+    <message>
+        <source>Anyone can sign in to the management console, unless you supply another password with every deployment. In the plan file, set security/ownAdminLogin, so that a password is generated.</source>
+        <translation>يستطيع أي شخص تسجيل الدخول إلى وحدة تحكم الإدارة، ما لم تقدّم كلمة مرور أخرى مع كل عملية نشر. في ملف الخطة، عيّن security/ownAdminLogin، كي تُولَّد كلمة مرور.</translation>
+    </message>
+    <message>
+        <source>Keys in the plan file: %1</source>
+        <translation>المفاتيح في ملف الخطة: %1</translation>
+    </message>
+    <message>
+        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Copy it to this computer, or run `das-setup keys --from-nodes`. Then deploy again</source>
+        <translation>فات %1 تغييرٌ في المفتاح أو الشهادة، وتحتاج إلى مخزن المفاتيح. انسخه إلى هذا الحاسوب، أو شغّل `das-setup keys --from-nodes`. ثم انشر مجددًا</translation>
+    </message>
+    <message>
+        <source>Convert its tables as the troubleshooting guide explains. The command das-setup test --json prints the SQL statements as “conversion”</source>
+        <translation>حوّل جداولها كما يشرح دليل استكشاف الأخطاء. يطبع الأمر das-setup test --json عبارات SQL باسم conversion</translation>
+    </message>
+    <message>
+        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>أضف أسماء كل مضيفات HBase وZooKeeper إلى DNS أو ملف hosts. يختبر «فحص المضيفات» في صفحة العقد أو `das-setup deploy --check` الاتصال من كل عقدة</translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>تحقق من العنوان والمنفذ وجدار الحماية. يختبر «فحص المضيفات» في صفحة العقد أو `das-setup deploy --check` الاتصال من كل عقدة</translation>
+    </message>
+    <message>
+        <source>Check that all indexers run, then index those events again: click Index again on the Cluster page, or run `das-setup reindex`</source>
+        <translation>تحقق من أن كل المفهرسات تعمل، ثم أعد فهرسة تلك الأحداث: انقر على «إعادة الفهرسة» في صفحة العنقود، أو شغّل `das-setup reindex`</translation>
+    </message>
+    <message>
+        <source>Check the NameNode&apos;s name and port. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>تحقق من اسم NameNode ومنفذه. يختبر «فحص المضيفات» في صفحة العقد أو `das-setup deploy --check` الاتصال من كل عقدة</translation>
+    </message>
+    <message>
+        <source>Check the user&apos;s permission to commit: test the connection on the Synchronizer page, or run `das-setup test`</source>
+        <translation>تحقق من إذن المستخدم بالإيداع: اختبر الاتصال في صفحة المُزامِن، أو شغّل `das-setup test`</translation>
+    </message>
+    <message>
+        <source>Compare DeploymentSynchronizer in carbon.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>قارن DeploymentSynchronizer في carbon.xml بالخطة: افتح صفحة المراجعة، أو شغّل `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare analytics-config.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>قارن analytics-config.xml بالخطة: افتح صفحة المراجعة، أو شغّل `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare it with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>قارنه بالخطة: افتح صفحة المراجعة، أو شغّل `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare registry.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>قارن registry.xml بالخطة: افتح صفحة المراجعة، أو شغّل `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Convert the table to the character set binary. For API Manager&apos;s statistics, test the connection (on the Databases page, or with `das-setup test`), which explains how</source>
+        <translation>حوّل الجدول إلى مجموعة الأحرف binary. لإحصاءات API Manager، اختبر الاتصال (في صفحة قواعد البيانات، أو باستخدام `das-setup test`)، فهو يشرح الطريقة</translation>
+    </message>
+    <message>
+        <source>Create the database on the Databases page, or run `das-setup databases`</source>
+        <translation>أنشئ قاعدة البيانات في صفحة قواعد البيانات، أو شغّل `das-setup databases`</translation>
+    </message>
+    <message>
+        <source>Deploy the plan again</source>
+        <translation>انشر الخطة مرة أخرى</translation>
+    </message>
+    <message>
+        <source>Deploy the plan again. For an imported cluster, the Review page and `das-setup diff` name the line to add to spark-defaults.conf</source>
+        <translation>انشر الخطة مرة أخرى. في العنقود المستورد، تذكر صفحة المراجعة أو `das-setup diff` السطر الذي يجب إضافته إلى spark-defaults.conf</translation>
+    </message>
+    <message>
+        <source>Drop the database, then create it on the Databases page, or run `das-setup databases --create --tables`. That adds the keys</source>
+        <translation>احذف قاعدة البيانات، ثم أنشئها في صفحة قواعد البيانات، أو شغّل `das-setup databases --create --tables`. فتُضاف المفاتيح</translation>
+    </message>
+    <message>
+        <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>ابحث عن أخطاء مصادر البيانات فوق هذا السطر. قارن stats-datasources.xml بالخطة: افتح صفحة المراجعة، أو شغّل `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Grant that user read, write and create on the namespace default, then restart the server. The connection test (on the Event store page, or with `das-setup test`) names the grant</source>
+        <translation>امنح ذلك المستخدم القراءة والكتابة والإنشاء في مساحة الأسماء default، ثم أعد تشغيل الخادم. يذكر اختبار الاتصال (في صفحة مخزن الأحداث، أو باستخدام `das-setup test`) أمر المنح</translation>
+    </message>
+    <message>
+        <source>Read the SQL message in this line. Test the connection (on the Databases page, or with `das-setup test`)</source>
+        <translation>اقرأ رسالة SQL في هذا السطر. اختبر الاتصال (في صفحة قواعد البيانات، أو باستخدام `das-setup test`)</translation>
+    </message>
+    <message>
+        <source>Set localMemberHost to the node&apos;s address: deploy the plan again</source>
+        <translation>اضبط localMemberHost على عنوان العقدة: انشر الخطة مرة أخرى</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`), which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
+        <translation>اختبر الاتصال (في صفحة قواعد البيانات، أو باستخدام `das-setup test`) لفحص الامتيازات وإعدادات الخادم. إذا نجح بعد تبديل قاعدة البيانات فأعد تشغيل الخادم لأن مجمّعه ما زال يستخدم الخادم الأساسي القديم، وإلا فقارن rdbms-config.xml بالملف الأصلي</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`), which names the setting that is needed</source>
+        <translation>اختبر الاتصال (في صفحة قواعد البيانات، أو باستخدام `das-setup test`)، فهو يحدد الإعداد المطلوب</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`), which names the tables and the statement that corrects them</source>
+        <translation>اختبر الاتصال (في صفحة قواعد البيانات، أو باستخدام `das-setup test`)، فهو يحدد الجداول والعبارة التي تصححها</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`). Compare the datasource with cipher-text.properties</source>
+        <translation>اختبر الاتصال (في صفحة قواعد البيانات، أو باستخدام `das-setup test`). قارن مصدر البيانات بالملف cipher-text.properties</translation>
     </message>
 </context>
 <context>

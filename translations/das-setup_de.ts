@@ -492,10 +492,6 @@
         <translation>Das Element fehlt oder ist falsch geschrieben.</translation>
     </message>
     <message>
-        <source>Enter a datasource; `das-setup diff` shows where</source>
-        <translation>Tragen Sie eine Datenquelle ein; `das-setup diff` zeigt, wo</translation>
-    </message>
-    <message>
         <source>%1 keeps %2 in its own database</source>
         <translation>%1: %2 liegt in der eigenen Datenbank des Knotens</translation>
     </message>
@@ -666,10 +662,6 @@
     <message>
         <source>It does not share that part of the registry.</source>
         <translation>Der Knoten nutzt diesen Teil der Registry nicht gemeinsam mit den anderen.</translation>
-    </message>
-    <message>
-        <source>Add the mount; `das-setup diff` shows it</source>
-        <translation>Fügen Sie den Mount hinzu; `das-setup diff` zeigt ihn</translation>
     </message>
     <message>
         <source>%1: the mount of %2 has no database</source>
@@ -846,10 +838,6 @@
     <message>
         <source>duplicate key</source>
         <translation>doppelter Schlüssel</translation>
-    </message>
-    <message>
-        <source>a plan cannot contain a password; use --secrets FILE or the environment</source>
-        <translation>ein Plan darf kein Passwort enthalten; verwenden Sie --secrets FILE oder die Umgebung</translation>
     </message>
     <message>
         <source>a cluster can have at most %1 nodes</source>
@@ -2052,16 +2040,8 @@
         <translation>DAS Setup unterstützt dieses Produkt nicht.</translation>
     </message>
     <message>
-        <source>%1 does not support the pattern %2</source>
-        <translation>%1 unterstützt das Muster „%2“ nicht</translation>
-    </message>
-    <message>
         <source>Its guides describe other patterns.</source>
         <translation>Seine Anleitungen beschreiben andere Muster.</translation>
-    </message>
-    <message>
-        <source>Switch to %1</source>
-        <translation>Zu „%1“ wechseln</translation>
     </message>
     <message>
         <source>The product pack is missing</source>
@@ -3028,10 +3008,6 @@
         <translation>Eine Datenbank fehlt</translation>
     </message>
     <message>
-        <source>Create it: das-setup databases</source>
-        <translation>Erstellen Sie sie: das-setup databases</translation>
-    </message>
-    <message>
         <source>A statement of a database script failed</source>
         <translation>Eine Anweisung eines Datenbankskripts ist fehlgeschlagen</translation>
     </message>
@@ -3104,10 +3080,6 @@
         <translation>Die HBase-Datenquelle ist ungültig</translation>
     </message>
     <message>
-        <source>Compare it with the plan: das-setup diff</source>
-        <translation>Vergleichen Sie dies mit dem Plan: das-setup diff</translation>
-    </message>
-    <message>
         <source>HBase cannot be reached</source>
         <translation>HBase ist nicht erreichbar</translation>
     </message>
@@ -3122,10 +3094,6 @@
     <message>
         <source>A record store could not be created</source>
         <translation>Ein Datensatzspeicher konnte nicht erstellt werden</translation>
-    </message>
-    <message>
-        <source>Compare analytics-config.xml with the plan: das-setup diff</source>
-        <translation>Vergleichen Sie analytics-config.xml mit dem Plan: das-setup diff</translation>
     </message>
     <message>
         <source>The primary store in analytics-config.xml does not exist</source>
@@ -3166,10 +3134,6 @@
     <message>
         <source>A mount has no registry instance and is ignored</source>
         <translation>Ein Mount hat keine Registry-Instanz und wird ignoriert</translation>
-    </message>
-    <message>
-        <source>Compare registry.xml with the plan: das-setup diff</source>
-        <translation>Vergleichen Sie registry.xml mit dem Plan: das-setup diff</translation>
     </message>
     <message>
         <source>The user store failed to start</source>
@@ -3368,10 +3332,6 @@
         <translation>Die URL des Deployment Synchronizers ist ungültig</translation>
     </message>
     <message>
-        <source>Compare DeploymentSynchronizer in carbon.xml with the plan: das-setup diff</source>
-        <translation>Vergleichen Sie DeploymentSynchronizer in carbon.xml mit dem Plan: das-setup diff</translation>
-    </message>
-    <message>
         <source>The folder in the Subversion repository could not be created</source>
         <translation>Der Ordner im Subversion-Repository konnte nicht erstellt werden</translation>
     </message>
@@ -3402,10 +3362,6 @@
     <message>
         <source>The log contains no server messages</source>
         <translation>Das Log enthält keine Servermeldungen</translation>
-    </message>
-    <message>
-        <source>Start the node, or choose its wso2carbon.log with --logs %1=FILE</source>
-        <translation>Starten Sie den Knoten oder wählen Sie seine wso2carbon.log mit --logs %1=FILE</translation>
     </message>
     <message>
         <source>Copy the older wso2carbon.log.YYYY-MM-DD to the same folder</source>
@@ -3456,10 +3412,6 @@
         <translation>Hazelcast verwendet Port %1 statt %2</translation>
     </message>
     <message>
-        <source>Free port %1, compare axis2.xml with das-setup diff, then restart the node</source>
-        <translation>Geben Sie Port %1 frei, vergleichen Sie axis2.xml über das-setup diff und starten Sie dann den Knoten neu</translation>
-    </message>
-    <message>
         <source>Hazelcast announces this node at %1 instead of %2</source>
         <translation>Hazelcast gibt diesen Knoten unter %1 statt %2 bekannt</translation>
     </message>
@@ -3470,10 +3422,6 @@
     <message>
         <source>Not in one cluster with %1</source>
         <translation>Nicht im selben Cluster wie %1</translation>
-    </message>
-    <message>
-        <source>Compare domain, addresses and members (das-setup diff). Open the cluster port in both directions</source>
-        <translation>Vergleichen Sie Domäne, Adressen und Mitglieder (das-setup diff). Öffnen Sie den Cluster-Port in beide Richtungen</translation>
     </message>
     <message>
         <source>%1 is in the cluster, but not in the plan</source>
@@ -3494,10 +3442,6 @@
     <message>
         <source>Split brain: its leader is %1, unlike that of %2</source>
         <translation>Split-Brain: Sein Leader ist %1, anders als bei %2</translation>
-    </message>
-    <message>
-        <source>Compare the node&apos;s files with the plan: das-setup diff</source>
-        <translation>Vergleichen Sie die Dateien des Knotens mit dem Plan: das-setup diff</translation>
     </message>
     <message>
         <source>%1 does not exist</source>
@@ -3546,10 +3490,6 @@
     <message>
         <source>Event processing did not start in HA mode</source>
         <translation>Die Ereignisverarbeitung ist nicht im HA-Modus gestartet</translation>
-    </message>
-    <message>
-        <source>Compare event-processor.xml with the plan (das-setup diff), and find errors above this line</source>
-        <translation>Vergleichen Sie event-processor.xml mit dem Plan (das-setup diff) und suchen Sie oberhalb dieser Zeile nach Fehlern</translation>
     </message>
     <message>
         <source>%1 is also active: every result is published twice</source>
@@ -4671,10 +4611,6 @@
         <translation>Tragen Sie bei beiden denselben Mailserver in output-event-adapters.xml ein</translation>
     </message>
     <message>
-        <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff</source>
-        <translation>Suchen Sie oberhalb dieser Zeile nach Datenquellenfehlern. Vergleichen Sie stats-datasources.xml mit dem Plan: das-setup diff</translation>
-    </message>
-    <message>
         <source>API Manager&apos;s statistics database is not available to Spark</source>
         <translation>Die Statistikdatenbank von API Manager ist für Spark nicht verfügbar</translation>
     </message>
@@ -5179,10 +5115,6 @@
         <translation>Einstellungen von %1 übernehmen</translation>
     </message>
     <message>
-        <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation>Lassen Sie jeden neuen Knoten die Einstellungen eines laufenden Knotens übernehmen (&quot;like&quot;)</translation>
-    </message>
-    <message>
         <source>%1 cannot be skipped: a new node takes its settings</source>
         <translation>%1 kann nicht übersprungen werden: Ein neuer Knoten übernimmt seine Einstellungen</translation>
     </message>
@@ -5599,10 +5531,6 @@
         <translation>Das Passwort eines Keystores ist falsch</translation>
     </message>
     <message>
-        <source>%1 is missing; use --secrets FILE</source>
-        <translation>%1 fehlt; verwenden Sie --secrets FILE</translation>
-    </message>
-    <message>
         <source>Start the other nodes of this role. If they run, restart this one</source>
         <translation>Starten Sie die anderen Knoten dieser Rolle. Falls sie laufen, starten Sie diesen neu</translation>
     </message>
@@ -5861,10 +5789,6 @@
         <translation>Sein JDBC-Treiber fehlt: %1</translation>
     </message>
     <message>
-        <source>Add the driver&apos;s jar to the plan, or download it with --fetch-jars</source>
-        <translation>Fügen Sie dem Plan die JAR-Datei des Treibers hinzu oder laden Sie sie mit --fetch-jars herunter</translation>
-    </message>
-    <message>
         <source>%1 GB free</source>
         <translation>%1 GB frei</translation>
     </message>
@@ -5923,10 +5847,6 @@
     <message>
         <source>Let each node reach the other&apos;s cluster port, and stop servers that were started with older files</source>
         <translation>Sorgen Sie dafür, dass jeder Knoten den Cluster-Port des anderen erreicht, und stoppen Sie Server, die mit älteren Dateien gestartet wurden</translation>
-    </message>
-    <message>
-        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup deploy --local` on its host</source>
-        <translation>%1 ist ein eigenständiger Server ohne Adresse; erstellen Sie ein Bundle oder führen Sie `das-setup deploy --local` auf seinem Host aus</translation>
     </message>
     <message>
         <source>An import signs in to at most %1 members</source>
@@ -6091,26 +6011,6 @@
     <message>
         <source>&quot;%1&quot; is not a valid name for SSH</source>
         <translation>„%1“ ist kein gültiger Name für SSH</translation>
-    </message>
-    <message>
-        <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
-        <translation>Setzen Sie AutoCommit auf diesem Knoten auf false: das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Check the user&apos;s permission to commit with das-setup test</source>
-        <translation>Prüfen Sie mit das-setup test, ob der Benutzer committen darf</translation>
-    </message>
-    <message>
-        <source>Deploy the plan again: das-setup deploy --local</source>
-        <translation>Stellen Sie den Plan erneut bereit: das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
-        <translation>Setzen Sie localMemberHost auf die Adresse des Knotens: das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
-        <translation>Testen Sie die Verbindung mit das-setup test. Vergleichen Sie die Datenquelle mit cipher-text.properties</translation>
     </message>
     <message>
         <source>The product pack %1 does not exist, so its files and jars are not checked</source>
@@ -6967,10 +6867,6 @@
         <translation>Vergleichen Sie Domäne und Mitglieder und starten Sie dann diesen Receiver neu</translation>
     </message>
     <message>
-        <source>Choose its log with --logs %1=FILE</source>
-        <translation>Wählen Sie sein Log mit --logs %1=FILE</translation>
-    </message>
-    <message>
         <source>Cluster members and roles are not verified, because the log does not reach back to the start of the server</source>
         <translation>Clustermitglieder und Rollen werden nicht geprüft, da das Log nicht bis zum Start des Servers zurückreicht</translation>
     </message>
@@ -7294,10 +7190,6 @@
         <translation>Vertraut dem Zertifikat des Clusters statt dem Standardzertifikat von WSO2</translation>
     </message>
     <message>
-        <source>A keystore in the PKCS12 format cannot be read without its password; convert it with `das-setup keys`</source>
-        <translation>Ein Keystore im PKCS12-Format kann ohne sein Passwort nicht gelesen werden; konvertieren Sie ihn mit `das-setup keys`</translation>
-    </message>
-    <message>
         <source>The keystore password is in Secure Vault, and is not changed; make sure that it is the new keystore&apos;s</source>
         <translation>Das Keystore-Passwort liegt in Secure Vault und wird nicht geändert; stellen Sie sicher, dass es das des neuen Keystores ist</translation>
     </message>
@@ -7470,20 +7362,12 @@
         <translation>Der Server liest nur die Tabellen in purge-include-tables und löscht daher nichts.</translation>
     </message>
     <message>
-        <source>List the tables in purge-include-tables, or set eventStore.keepDays in the plan</source>
-        <translation>Führen Sie die Tabellen in purge-include-tables auf oder setzen Sie eventStore.keepDays im Plan</translation>
-    </message>
-    <message>
         <source>%1 purges all tables, including the summaries</source>
         <translation>%1 bereinigt alle Tabellen, auch die Zusammenfassungen</translation>
     </message>
     <message>
         <source>The dashboards lose their history together with the raw events.</source>
         <translation>Die Dashboards verlieren mit den Rohereignissen auch ihren Verlauf.</translation>
-    </message>
-    <message>
-        <source>Set eventStore.keepDays in the plan, which purges only the tables of raw events</source>
-        <translation>Setzen Sie eventStore.keepDays im Plan; dann werden nur die Tabellen mit Rohereignissen bereinigt</translation>
     </message>
     <message>
         <source>the use of purging</source>
@@ -7536,10 +7420,6 @@
     <message>
         <source>%1: a deployment would change %2</source>
         <translation>%1: Eine Bereitstellung würde %2 ändern</translation>
-    </message>
-    <message>
-        <source>Review the change with `das-setup diff`</source>
-        <translation>Sehen Sie sich die Änderung über `das-setup diff` an</translation>
     </message>
     <message>
         <source>The program mvn (Maven) is not installed on this computer</source>
@@ -7881,14 +7761,6 @@
         <translation>Eine Pause von Java, die länger als diese Zeit dauert, spaltet den Cluster.</translation>
     </message>
     <message>
-        <source>%1. Then run `das-setup keys`</source>
-        <translation>%1. Führen Sie dann `das-setup keys` aus</translation>
-    </message>
-    <message>
-        <source>Run `das-setup keys` to create a key pair for this cluster</source>
-        <translation>Führen Sie `das-setup keys` aus, um ein Schlüsselpaar für diesen Cluster zu erstellen</translation>
-    </message>
-    <message>
         <source>Anyone with a product pack could decrypt the traffic or impersonate a server.</source>
         <translation>Jeder mit einem Produktpaket könnte den Datenverkehr entschlüsseln oder sich als Server ausgeben.</translation>
     </message>
@@ -7899,10 +7771,6 @@
     <message>
         <source>Java 8u192 reports &quot;Invalid keystore format&quot; for the files of current tools. DAS Setup also cannot read the certificate of a running node.</source>
         <translation>Java 8u192 meldet bei Dateien aktueller Werkzeuge „Invalid keystore format“. Außerdem kann DAS Setup das Zertifikat eines laufenden Knotens nicht lesen.</translation>
-    </message>
-    <message>
-        <source>With this keystore in the plan, run `das-setup keys` to convert it to JKS</source>
-        <translation>Führen Sie mit diesem Keystore im Plan `das-setup keys` aus, um ihn in JKS zu konvertieren</translation>
     </message>
     <message>
         <source>The certificate has expired on %1</source>
@@ -8017,10 +7885,6 @@
         <translation>Ohne sie wird nichts synchronisiert. Diese Dateien fehlen: %1.</translation>
     </message>
     <message>
-        <source>Set security/ownAdminLogin, so that a password is generated</source>
-        <translation>Setzen Sie security/ownAdminLogin, damit ein Passwort generiert wird</translation>
-    </message>
-    <message>
         <source>The plan keeps the default administrator password, admin</source>
         <translation>Der Plan behält das Standardpasswort des Administrators bei: admin</translation>
     </message>
@@ -8117,10 +7981,6 @@
         <translation>Fügen Sie den URL-Parameter prepareThreshold=0 hinzu und stellen Sie dann bereit</translation>
     </message>
     <message>
-        <source>Drop the database, then run das-setup databases --create --tables, which adds the keys</source>
-        <translation>Löschen Sie die Datenbank und führen Sie dann das-setup databases --create --tables aus; dies fügt die Schlüssel hinzu</translation>
-    </message>
-    <message>
         <source>MySQL refuses the server&apos;s writes, because its binlog_format is STATEMENT</source>
         <translation>MySQL lehnt die Schreibzugriffe des Servers ab, da binlog_format auf STATEMENT steht</translation>
     </message>
@@ -8131,14 +7991,6 @@
     <message>
         <source>PgBouncer refuses a parameter that the JDBC driver sends when it connects</source>
         <translation>PgBouncer lehnt einen Parameter ab, den der JDBC-Treiber beim Verbindungsaufbau sendet</translation>
-    </message>
-    <message>
-        <source>Run das-setup test, which names the setting that is needed</source>
-        <translation>Führen Sie das-setup test aus; der Befehl nennt die benötigte Einstellung</translation>
-    </message>
-    <message>
-        <source>Run das-setup test, which names the tables and the statement that corrects them</source>
-        <translation>Führen Sie das-setup test aus; der Befehl nennt die Tabellen und die Anweisung, die sie korrigiert</translation>
     </message>
     <message>
         <source>Set binlog_format to ROW or MIXED in my.cnf. Restart MySQL, then the server</source>
@@ -8254,10 +8106,6 @@
         <translation>ein zweiter Start war nötig, weil er dauerhaft auf die anderen Task-Server wartete</translation>
     </message>
     <message>
-        <source>The plan sets registry/mount to &quot;replace&quot;. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. Remove that key from the plan to keep them.</source>
-        <translation>Der Plan setzt registry/mount auf „replace“. Ein Server, der schon ohne die gemeinsame Registry gelaufen ist, löscht dann seine Dashboards und Einstellungen, und kein Rückgängigmachen stellt sie wieder her. Entfernen Sie diesen Schlüssel aus dem Plan, um sie zu behalten.</translation>
-    </message>
-    <message>
         <source>Delete the dashboards and settings in the local registries?</source>
         <translation>Dashboards und Einstellungen in den lokalen Registrys löschen?</translation>
     </message>
@@ -8356,10 +8204,6 @@
     <message>
         <source>The server has stored its dashboards and some settings in its local registry. They are not copied.</source>
         <translation>Der Server hat seine Dashboards und einige Einstellungen in seiner lokalen Registry gespeichert. Sie werden nicht kopiert.</translation>
-    </message>
-    <message>
-        <source>Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf</source>
-        <translation>Stellen Sie den Plan erneut bereit. Bei einem importierten Cluster nennt das-setup diff die Zeile, die in spark-defaults.conf einzutragen ist</translation>
     </message>
     <message>
         <source>Harmless: a web application was deployed again, and one of its threads still runs</source>
@@ -8511,10 +8355,6 @@
     <message>
         <source>is already stopped</source>
         <translation>ist bereits gestoppt</translation>
-    </message>
-    <message>
-        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or use `das-setup stop` and `das-setup start`</source>
-        <translation>%1 wurde nicht neu gestartet, da %2 währenddessen übernehmen muss und nicht bekannt ist, ob dieser Knoten läuft. Starten Sie ihn zuerst oder verwenden Sie `das-setup stop` und `das-setup start`</translation>
     </message>
     <message>
         <source>%1 is not a valid time limit</source>
@@ -8828,10 +8668,6 @@
         <translation>Knoten einem anderen Cluster entziehen</translation>
     </message>
     <message>
-        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the current key first, run `das-setup keys --from-nodes`.</source>
-        <translation>Die Knoten würden ihren Schlüssel verlieren und einen anderen erhalten. Publisher, die nur dem aktuellen Zertifikat vertrauen, könnten sich nicht mehr verbinden. Um den aktuellen Schlüssel vorher zu sichern, führen Sie `das-setup keys --from-nodes` aus.</translation>
-    </message>
-    <message>
         <source>Replace the key of the nodes?</source>
         <translation>Den Schlüssel der Knoten ersetzen?</translation>
     </message>
@@ -8852,24 +8688,12 @@
         <translation>Der Cluster wurde über den Jump-Host %1 bereitgestellt</translation>
     </message>
     <message>
-        <source>It is not in the plan, because only the nodes have named it.</source>
-        <translation>Er ist nicht im Plan enthalten, weil nur die Knoten ihn genannt haben.</translation>
-    </message>
-    <message>
-        <source>If you trust that host, enter it as ssh/jumpHost</source>
-        <translation>Wenn Sie diesem Host vertrauen, tragen Sie ihn als ssh/jumpHost ein</translation>
-    </message>
-    <message>
         <source>The files of the nodes do not match the plan that they have stored</source>
         <translation>Die Dateien der Knoten stimmen nicht mit dem dort gespeicherten Plan überein</translation>
     </message>
     <message>
         <source>The imported plan has the values of the files.</source>
         <translation>Der importierte Plan enthält die Werte aus den Dateien.</translation>
-    </message>
-    <message>
-        <source>Review the differences with `das-setup diff`</source>
-        <translation>Überprüfen Sie die Unterschiede mit `das-setup diff`</translation>
     </message>
     <message>
         <source>Product</source>
@@ -9100,10 +8924,6 @@
         <translation>Split-Brain: Die Knoten bilden getrennte Cluster (%1)</translation>
     </message>
     <message>
-        <source>Open the cluster port in both directions, and compare the members with das-setup diff. If the parts do not merge, restart the smaller one</source>
-        <translation>Öffnen Sie den Cluster-Port in beide Richtungen und vergleichen Sie die Mitglieder mit das-setup diff. Wenn sich die Teile nicht vereinen, starten Sie den kleineren neu</translation>
-    </message>
-    <message>
         <source>Spark has stopped</source>
         <translation>Spark läuft nicht mehr</translation>
     </message>
@@ -9193,10 +9013,6 @@
     <message>
         <source>The start has failed, and the server does not try again until it is restarted</source>
         <translation>Der Start ist fehlgeschlagen, und der Server versucht es erst bei einem Neustart wieder</translation>
-    </message>
-    <message>
-        <source>Restart it: das-setup start</source>
-        <translation>Starten Sie ihn neu: das-setup start</translation>
     </message>
     <message>
         <source>%1 is down</source>
@@ -9753,10 +9569,6 @@
         <translation>die NameNodes</translation>
     </message>
     <message>
-        <source>To import only some configuration files, name the product: das-setup import --product ID</source>
-        <translation>Um nur einige Konfigurationsdateien zu importieren, nennen Sie das Produkt: das-setup import --product ID</translation>
-    </message>
-    <message>
         <source>%1 has only a part of an installation</source>
         <translation>%1 hat nur einen Teil einer Installation</translation>
     </message>
@@ -9933,10 +9745,6 @@
         <translation>Ereignisse gingen verloren, weil der Datenbankserver ein Standby war</translation>
     </message>
     <message>
-        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
-        <translation>Führen Sie das-setup test aus, das Rechte und Servereinstellungen prüft. Besteht der Test nach einem Umschalten der Datenbank, starten Sie den Server neu, dessen Pool noch den alten primären Server nutzt. Vergleichen Sie sonst rdbms-config.xml mit der Originaldatei</translation>
-    </message>
-    <message>
         <source>Spark&apos;s scripts create it at their first run. Check that a script has run, and that WSO2AM_STATS_DB leads to the same database in both products. With DAS 3.0, create the tables with API Manager&apos;s SQL script</source>
         <translation>Die Spark-Skripte erstellen sie beim ersten Lauf. Prüfen Sie, ob ein Skript gelaufen ist und ob WSO2AM_STATS_DB in beiden Produkten zur selben Datenbank führt. Erstellen Sie bei DAS 3.0 die Tabellen mit dem SQL-Skript von API Manager</translation>
     </message>
@@ -10009,32 +9817,12 @@
         <translation>Bereitgestellte Knoten behalten ihren Schlüssel. Eine erste Bereitstellung und Knoten-Bundles benötigen die Datei.</translation>
     </message>
     <message>
-        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
-        <translation>Kopieren Sie die Datei hierher oder führen Sie `das-setup keys --from-nodes` aus</translation>
-    </message>
-    <message>
         <source>locked by a deployment: %1</source>
         <translation>von einer Bereitstellung gesperrt: %1</translation>
     </message>
     <message>
         <source>&quot;%1&quot;, logged at least from %2 to %3</source>
         <translation>„%1“, mindestens von %2 bis %3 protokolliert</translation>
-    </message>
-    <message>
-        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. das-setup deploy --check tests the connection from each node</source>
-        <translation>Tragen Sie die Namen aller HBase- und ZooKeeper-Hosts im DNS oder in der hosts-Datei ein. das-setup deploy --check testet die Verbindung von jedem Knoten aus</translation>
-    </message>
-    <message>
-        <source>Check address, port and firewall. das-setup deploy --check tests the connection from each node</source>
-        <translation>Prüfen Sie Adresse, Port und Firewall. das-setup deploy --check testet die Verbindung von jedem Knoten aus</translation>
-    </message>
-    <message>
-        <source>Check the NameNode&apos;s name and port. das-setup deploy --check tests the connection from each node</source>
-        <translation>Prüfen Sie Namen und Port des NameNode. das-setup deploy --check testet die Verbindung von jedem Knoten aus</translation>
-    </message>
-    <message>
-        <source>Read the SQL message in this line. Run das-setup test</source>
-        <translation>Lesen Sie die SQL-Meldung in dieser Zeile. Führen Sie das-setup test aus</translation>
     </message>
     <message>
         <source>Another deployment has not finished (%1), so the nodes may still change.</source>
@@ -10313,10 +10101,6 @@
         <translation>Stoppen Sie seinen Server und hängen Sie den Ordner auf seinem Host aus; stellen Sie dann erneut bereit</translation>
     </message>
     <message>
-        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Fetch it with `das-setup keys --from-nodes`, then deploy again</source>
-        <translation>%1 hat eine Änderung des Schlüssels oder des Zertifikats verpasst und braucht den Keystore. Holen Sie ihn mit `das-setup keys --from-nodes` und stellen Sie dann erneut bereit</translation>
-    </message>
-    <message>
         <source>gets its own ID</source>
         <translation>erhält eine eigene ID</translation>
     </message>
@@ -10393,24 +10177,12 @@
         <translation>Laut %1 wurde der Cluster als SSH-Benutzer %2 bereitgestellt</translation>
     </message>
     <message>
-        <source>It is not in the plan, because no other node confirms it.</source>
-        <translation>Er steht nicht im Plan, weil kein anderer Knoten ihn bestätigt.</translation>
-    </message>
-    <message>
-        <source>If that is your user, enter it as ssh/user</source>
-        <translation>Wenn das Ihr Benutzer ist, tragen Sie ihn als ssh/user ein</translation>
-    </message>
-    <message>
         <source>These nodes could not confirm the plan: %1</source>
         <translation>Diese Knoten konnten den Plan nicht bestätigen: %1</translation>
     </message>
     <message>
         <source>The plan is the newest one that the other nodes have stored.</source>
         <translation>Der Plan ist der neueste, den die anderen Knoten gespeichert haben.</translation>
-    </message>
-    <message>
-        <source>Check their addresses, and run `das-setup diff` when they respond</source>
-        <translation>Prüfen Sie ihre Adressen und führen Sie `das-setup diff` aus, sobald sie antworten</translation>
     </message>
     <message>
         <source>The nodes have not all stored the same plan</source>
@@ -10467,10 +10239,6 @@
     <message>
         <source>Will the nodes start?</source>
         <translation>Werden die Knoten starten?</translation>
-    </message>
-    <message>
-        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or run `das-setup deploy --local` on each host.</source>
-        <translation>cluster/secureVault: Eine Bereitstellung über SSH unterstützt Secure Vault nicht, da es auf jedem Host das Keystore-Passwort abfragt. Wenn die Knoten Secure Vault haben, erstellen Sie Bundles oder führen Sie auf jedem Host `das-setup deploy --local` aus.</translation>
     </message>
     <message>
         <source>Optional: list single messages</source>
@@ -10629,10 +10397,6 @@
         <translation>Wählen Sie die ZIP-Datei von WSO2 oder einen neu entpackten Ordner. %1 wurde als Knoten bereitgestellt, daher bekämen alle Kopien dessen Einstellungen</translation>
     </message>
     <message>
-        <source>DAS Setup does not turn Secure Vault on. Deploy without cluster/secureVault, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
-        <translation>DAS Setup aktiviert Secure Vault nicht. Stellen Sie ohne cluster/secureVault bereit, führen Sie auf jedem Knoten ciphertool.sh von WSO2 aus und importieren Sie dann den Cluster</translation>
-    </message>
-    <message>
         <source>Secure Vault</source>
         <translation>Secure Vault</translation>
     </message>
@@ -10651,14 +10415,6 @@
     <message>
         <source>`das-setup databases` prints that SQL</source>
         <translation>`das-setup databases` gibt dieses SQL aus</translation>
-    </message>
-    <message>
-        <source>%1 is a standalone server without an address; create a bundle, or deploy into its folder on its host</source>
-        <translation>%1 ist ein eigenständiger Server ohne Adresse; erstellen Sie ein Bundle oder stellen Sie auf seinem Host in seinen Ordner bereit</translation>
-    </message>
-    <message>
-        <source>A deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or deploy into the folder on each host.</source>
-        <translation>Eine Bereitstellung über SSH unterstützt Secure Vault nicht, da es auf jedem Host das Keystore-Passwort abfragt. Wenn die Knoten Secure Vault haben, erstellen Sie Bundles oder stellen Sie auf jedem Host in den Ordner bereit.</translation>
     </message>
     <message>
         <source>Firewall administrator</source>
@@ -10737,50 +10493,6 @@
         <translation>Vertrauen dem Zertifikat und tragen die Receiver-URL ein.</translation>
     </message>
     <message>
-        <source>Enter the keystore password on the Security page</source>
-        <translation>Geben Sie das Keystore-Passwort auf der Seite „Sicherheit“ ein</translation>
-    </message>
-    <message>
-        <source>A keystore in the PKCS12 format cannot be read without its password; convert it on the Security page</source>
-        <translation>Ein Keystore im PKCS12-Format kann ohne sein Passwort nicht gelesen werden; konvertieren Sie ihn auf der Seite „Sicherheit“</translation>
-    </message>
-    <message>
-        <source>Enter the password of %1 on the Databases page</source>
-        <translation>Geben Sie das Passwort von %1 auf der Seite „Datenbanken“ ein</translation>
-    </message>
-    <message>
-        <source>Give the cluster its own key pair on the Security page</source>
-        <translation>Geben Sie dem Cluster auf der Seite „Sicherheit“ ein eigenes Schlüsselpaar</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
-        <translation>Klicken Sie mit dem Keystore im Plan auf der Seite „Sicherheit“ auf „Zertifikat erneuern“</translation>
-    </message>
-    <message>
-        <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again</source>
-        <translation>Der Knoten behält sein Secure Vault, das der Plan nicht nennt. Importieren Sie den Cluster erneut</translation>
-    </message>
-    <message>
-        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Copy it to this computer, then deploy again</source>
-        <translation>%1 hat eine Änderung des Schlüssels oder des Zertifikats verpasst und braucht den Keystore. Kopieren Sie ihn auf diesen Computer und stellen Sie dann erneut bereit</translation>
-    </message>
-    <message>
-        <source>Download or choose its jar on the Review page</source>
-        <translation>Laden Sie die JAR-Datei auf der Seite „Überprüfung“ herunter oder wählen Sie sie dort</translation>
-    </message>
-    <message>
-        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them.</source>
-        <translation>Der Plan ersetzt die lokalen Registrys durch die gemeinsame. Ein Server, der schon ohne die gemeinsame Registry gelaufen ist, löscht dann seine Dashboards und Einstellungen, und kein Rückgängigmachen stellt sie wieder her.</translation>
-    </message>
-    <message>
-        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect.</source>
-        <translation>Die Knoten würden ihren Schlüssel verlieren und einen anderen erhalten. Publisher, die nur dem aktuellen Zertifikat vertrauen, könnten sich nicht mehr verbinden.</translation>
-    </message>
-    <message>
-        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers</source>
-        <translation>%1 wurde nicht neu gestartet, da %2 währenddessen übernehmen muss und nicht bekannt ist, ob dieser Knoten läuft. Starten Sie ihn zuerst oder stoppen und starten Sie alle Server</translation>
-    </message>
-    <message>
         <source>%1: a deployment would write &quot;%2&quot;</source>
         <translation>%1: Eine Bereitstellung würde „%2“ schreiben</translation>
     </message>
@@ -10789,28 +10501,8 @@
         <translation>%1: Eine Bereitstellung würde „%2“ in „%3“ ändern</translation>
     </message>
     <message>
-        <source>DAS Setup does not turn Secure Vault on. Deploy without it, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
-        <translation>DAS Setup aktiviert Secure Vault nicht. Stellen Sie ohne Secure Vault bereit, führen Sie auf jedem Knoten ciphertool.sh von WSO2 aus und importieren Sie dann den Cluster</translation>
-    </message>
-    <message>
-        <source>Download %1</source>
-        <translation>Laden Sie %1 herunter</translation>
-    </message>
-    <message>
-        <source>Download them</source>
-        <translation>Laden Sie sie herunter</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
-        <translation>Klicken Sie mit dem Keystore im Plan auf der Seite „Sicherheit“ auf „In JKS konvertieren“</translation>
-    </message>
-    <message>
         <source>Generate a password</source>
         <translation>Passwort generieren</translation>
-    </message>
-    <message>
-        <source>Anyone can sign in to the management console, unless you supply another password with every deployment.</source>
-        <translation>Jeder kann sich an der Managementkonsole anmelden, sofern Sie nicht bei jeder Bereitstellung ein anderes Passwort angeben.</translation>
     </message>
     <message>
         <source>Enter their IP addresses under Host names</source>
@@ -11078,70 +10770,6 @@
         <translation>Anmeldung nicht möglich</translation>
     </message>
     <message>
-        <source>Click Review and deploy on a page with settings, which compares the nodes&apos; files with the plan</source>
-        <translation>Klicken Sie auf einer Seite mit Einstellungen auf „Prüfen, bereitstellen“, um die Dateien der Knoten mit dem Plan zu vergleichen</translation>
-    </message>
-    <message>
-        <source>Deploy the cluster again. Its review names any line that you must add yourself</source>
-        <translation>Stellen Sie den Cluster erneut bereit. Die Prüfung nennt jede Zeile, die Sie selbst hinzufügen müssen</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Databases page, which names the cause</source>
-        <translation>Testen Sie die Verbindung auf der Seite Datenbanken, die die Ursache nennt</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Databases page. If it passes after a switchover of the database, restart the server</source>
-        <translation>Testen Sie die Verbindung auf der Seite Datenbanken. Besteht der Test nach einer Umschaltung der Datenbank, starten Sie den Server neu</translation>
-    </message>
-    <message>
-        <source>Create the database on the Databases page</source>
-        <translation>Erstellen Sie die Datenbank auf der Seite Datenbanken</translation>
-    </message>
-    <message>
-        <source>Drop the database, then create it on the Databases page, which adds the keys</source>
-        <translation>Löschen Sie die Datenbank und erstellen Sie sie auf der Seite Datenbanken neu, wobei die Schlüssel hinzugefügt werden</translation>
-    </message>
-    <message>
-        <source>Check names, ports and firewalls. Check hosts on the Nodes page tests the connection from each node</source>
-        <translation>Prüfen Sie Namen, Ports und Firewalls. „Hosts prüfen“ auf der Seite Knoten testet die Verbindung von jedem Knoten aus</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Synchronizer page, which checks the user&apos;s permissions</source>
-        <translation>Testen Sie die Verbindung auf der Seite Synchronizer, die die Berechtigungen des Benutzers prüft</translation>
-    </message>
-    <message>
-        <source>Free the node&apos;s cluster port, deploy again, and restart the node</source>
-        <translation>Geben Sie den Cluster-Port des Knotens frei, stellen Sie erneut bereit und starten Sie den Knoten neu</translation>
-    </message>
-    <message>
-        <source>Open the cluster port in both directions, and deploy again. If the parts do not merge, restart the smaller one</source>
-        <translation>Öffnen Sie den Cluster-Port in beide Richtungen und stellen Sie erneut bereit. Vereinigen sich die Teile nicht, starten Sie den kleineren neu</translation>
-    </message>
-    <message>
-        <source>Restart the server</source>
-        <translation>Starten Sie den Server neu</translation>
-    </message>
-    <message>
-        <source>Start the node, or check where log4j.properties sends the log</source>
-        <translation>Starten Sie den Knoten oder prüfen Sie, wohin log4j.properties das Log schreibt</translation>
-    </message>
-    <message>
-        <source>Renew or replace the certificate on the Security page, then deploy</source>
-        <translation>Erneuern oder ersetzen Sie das Zertifikat auf der Seite Sicherheit und stellen Sie dann bereit</translation>
-    </message>
-    <message>
-        <source>Copy the keystore to this computer</source>
-        <translation>Kopieren Sie den Keystore auf diesen Computer</translation>
-    </message>
-    <message>
-        <source>Check their addresses, and review the cluster when they respond</source>
-        <translation>Prüfen Sie ihre Adressen und prüfen Sie den Cluster, sobald sie antworten</translation>
-    </message>
-    <message>
-        <source>Enter the days to keep events on the Event store page</source>
-        <translation>Geben Sie auf der Seite Ereignisspeicher ein, wie viele Tage Ereignisse aufbewahrt werden</translation>
-    </message>
-    <message>
         <source>Use this jump host</source>
         <translation>Diesen Jump-Host verwenden</translation>
     </message>
@@ -11152,10 +10780,6 @@
     <message>
         <source>Give the cluster its own key pair</source>
         <translation>Eigenes Schlüsselpaar für den Cluster verwenden</translation>
-    </message>
-    <message>
-        <source>Choose the whole installation folder</source>
-        <translation>Wählen Sie den ganzen Installationsordner</translation>
     </message>
     <message>
         <source>Nothing is left to do. The test found all of them.</source>
@@ -11255,10 +10879,6 @@
     <message>
         <source>Searches can miss the events %1</source>
         <translation>Suchen können die Ereignisse %1 übersehen</translation>
-    </message>
-    <message>
-        <source>When all indexers run, index them again: das-setup reindex</source>
-        <translation>Wenn alle Indexer laufen, indizieren Sie sie neu: das-setup reindex</translation>
     </message>
     <message>
         <source>This happened while the server stopped. %1</source>
@@ -11420,14 +11040,6 @@
         <translation>Suchen können die Ereignisse %1 übersehen. %2.</translation>
     </message>
     <message>
-        <source>To index them later, run: das-setup reindex</source>
-        <translation>Um sie später zu indizieren, führen Sie aus: das-setup reindex</translation>
-    </message>
-    <message>
-        <source>To index them later, click Index again on the Cluster page.</source>
-        <translation>Um sie später zu indizieren, klicken Sie auf der Seite Cluster auf Neu indizieren.</translation>
-    </message>
-    <message>
         <source>At the end, the events that searches could miss are indexed again.</source>
         <translation>Am Ende werden die Ereignisse neu indiziert, die Suchen übersehen könnten.</translation>
     </message>
@@ -11476,10 +11088,6 @@
         <translation>Tabellen</translation>
     </message>
     <message>
-        <source>When all indexers run, click Index again on the Cluster page</source>
-        <translation>Wenn alle Indexer laufen, klicken Sie auf der Seite Cluster auf Neu indizieren</translation>
-    </message>
-    <message>
         <source>A datasource could not be loaded</source>
         <translation>Eine Datenquelle konnte nicht geladen werden</translation>
     </message>
@@ -11490,10 +11098,6 @@
     <message>
         <source>Another running server holds the index, so new events are not indexed</source>
         <translation>Ein anderer laufender Server hält den Index, daher werden neue Ereignisse nicht indiziert</translation>
-    </message>
-    <message>
-        <source>Check that all indexers run, then index those events again: das-setup reindex</source>
-        <translation>Prüfen Sie, ob alle Indexer laufen, und indizieren Sie diese Ereignisse dann neu: das-setup reindex</translation>
     </message>
     <message>
         <source>Check that the event store runs, and read the cause below this line</source>
@@ -11704,14 +11308,6 @@
         <translation>Pool-Einstellungen</translation>
     </message>
     <message>
-        <source>To download %1 (%2), add --fetch-jars when you deploy or create bundles</source>
-        <translation>Um %1 (%2) herunterzuladen, fügen Sie beim Bereitstellen oder beim Erstellen der Bundles --fetch-jars hinzu</translation>
-    </message>
-    <message>
-        <source>To download them, add --fetch-jars when you deploy or create bundles</source>
-        <translation>Um sie herunterzuladen, fügen Sie beim Bereitstellen oder beim Erstellen der Bundles --fetch-jars hinzu</translation>
-    </message>
-    <message>
         <source>They would be written into the nodes&apos; files and into the certificate.</source>
         <translation>Sie würden in die Dateien der Knoten und in das Zertifikat geschrieben.</translation>
     </message>
@@ -11772,10 +11368,6 @@
         <translation>In %1 kann ein polnischer oder chinesischer Name alle Statistiken anhalten, und Namen, die sich nur in der Groß- und Kleinschreibung unterscheiden, überschreiben gegenseitig ihre Zählwerte</translation>
     </message>
     <message>
-        <source>Convert its tables with the SQL statements that das-setup test --json prints as “conversion”. The troubleshooting guide explains the steps</source>
-        <translation>Wandeln Sie ihre Tabellen mit den SQL-Anweisungen um, die das-setup test --json als „conversion“ ausgibt. Die Anleitung zur Fehlerbehebung erklärt die Schritte</translation>
-    </message>
-    <message>
         <source>The JDBC driver may replace Polish or Chinese letters with question marks in %1</source>
         <translation>Der JDBC-Treiber kann in %1 polnische oder chinesische Buchstaben durch Fragezeichen ersetzen</translation>
     </message>
@@ -11792,16 +11384,8 @@
         <translation>Eine Zusammenfassungstabelle kann die Buchstaben eines Namens nicht speichern, daher schlägt jeder Lauf ihres Skripts fehl</translation>
     </message>
     <message>
-        <source>Convert the table to the character set binary. For API Manager&apos;s statistics, das-setup test gives the statements</source>
-        <translation>Wandeln Sie die Tabelle in den Zeichensatz binary um. Für die Statistiken von API Manager liefert das-setup test die Anweisungen</translation>
-    </message>
-    <message>
         <source>Drop the database and create it with CHARACTER SET binary. Its tables appear after some minutes</source>
         <translation>Löschen Sie die Datenbank, und erstellen Sie sie mit CHARACTER SET binary. Ihre Tabellen erscheinen nach einigen Minuten</translation>
-    </message>
-    <message>
-        <source>Grant that user read, write and create on the namespace default, then restart the server. das-setup test prints the grant</source>
-        <translation>Erteilen Sie diesem Benutzer Lesen, Schreiben und Erstellen im Namensraum default, und starten Sie den Server neu. das-setup test gibt die Anweisung aus</translation>
     </message>
     <message>
         <source>HBase has access control, and refuses the server&apos;s user</source>
@@ -11830,10 +11414,6 @@
     <message>
         <source>For the same reason</source>
         <translation>Aus demselben Grund</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Event store page, which names the grant. Then restart the server</source>
-        <translation>Testen Sie die Verbindung auf der Seite Ereignisspeicher, die die Berechtigung nennt. Starten Sie dann den Server neu</translation>
     </message>
     <message>
         <source>Start that DataNode. Then restart HBase&apos;s region servers, which can keep refusing events, and its master if that has stopped</source>
@@ -11912,14 +11492,6 @@
         <translation>Die Knoten werden verschiedene Werte für %1 haben (%2).</translation>
     </message>
     <message>
-        <source>To give all nodes the same password, deploy once with the current one in --secrets FILE.</source>
-        <translation>Damit alle Knoten dasselbe Passwort erhalten, stellen Sie einmal mit dem aktuellen in --secrets FILE bereit.</translation>
-    </message>
-    <message>
-        <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page.</source>
-        <translation>Damit alle Knoten dasselbe Passwort erhalten, geben Sie das aktuelle ein und stellen Sie bereit. Geben Sie das des Administrators auf der Seite Sicherheit ein, jedes andere unter „Passwort ändern“ auf der Seite Überprüfung.</translation>
-    </message>
-    <message>
         <source>DAS Setup passes only known characters to ssh and sudo.</source>
         <translation>DAS Setup übergibt nur bekannte Zeichen an ssh und sudo.</translation>
     </message>
@@ -11942,14 +11514,6 @@
     <message>
         <source>USER@HOST of a node, the installation folders of all nodes or unpacked copies of their configuration, or their parent folder</source>
         <translation>USER@HOST eines Knotens, die Installationsordner aller Knoten oder entpackte Kopien ihrer Konfiguration, oder deren übergeordneter Ordner</translation>
-    </message>
-    <message>
-        <source>The files of the imported node %1 are not on this computer. Use SSH, or enter an unpacked copy of its configuration as its &quot;localFolder&quot;</source>
-        <translation>Die Dateien des importierten Knotens %1 liegen nicht auf diesem Computer. Verwenden Sie SSH oder tragen Sie eine entpackte Kopie seiner Konfiguration als seinen &quot;localFolder&quot; ein</translation>
-    </message>
-    <message>
-        <source>The files of the imported node %1 are not on this computer. Deploy over SSH, or choose an unpacked copy of its configuration under &quot;Into DAS_HOME folders&quot;</source>
-        <translation>Die Dateien des importierten Knotens %1 liegen nicht auf diesem Computer. Stellen Sie über SSH bereit oder wählen Sie unter „In DAS_HOME-Ordner“ eine entpackte Kopie seiner Konfiguration</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or import a copy of the configuration of %2</source>
@@ -11980,28 +11544,12 @@
         <translation>Nur die Werte des Plans wurden geprüft, nicht die Dateien von %1</translation>
     </message>
     <message>
-        <source>Compare the plan with the nodes: `das-setup diff`</source>
-        <translation>Vergleichen Sie den Plan mit den Knoten: `das-setup diff`</translation>
-    </message>
-    <message>
-        <source>Compare the plan with the nodes on the Review page</source>
-        <translation>Vergleichen Sie den Plan auf der Seite „Überprüfung“ mit den Knoten</translation>
-    </message>
-    <message>
         <source>Use the original pack. To change installed nodes, import them</source>
         <translation>Verwenden Sie das Originalpaket. Um installierte Knoten zu ändern, importieren Sie sie</translation>
     </message>
     <message>
         <source>Compared with copies of the nodes&apos; configuration. The nodes were not asked.</source>
         <translation>Verglichen mit Kopien der Konfiguration der Knoten. Die Knoten wurden nicht abgefragt.</translation>
-    </message>
-    <message>
-        <source>This is only a copy of the configuration of %1. Create bundles, deploy over SSH, or enter its installation folder as its &quot;localFolder&quot;</source>
-        <translation>Dies ist nur eine Kopie der Konfiguration von %1. Erstellen Sie Bundles oder stellen Sie über SSH bereit. Oder tragen Sie den Installationsordner als &quot;localFolder&quot; ein</translation>
-    </message>
-    <message>
-        <source>This is only a copy of the configuration of %1. Create bundles, or deploy over SSH</source>
-        <translation>Dies ist nur eine Kopie der Konfiguration von %1. Erstellen Sie Bundles oder stellen Sie über SSH bereit</translation>
     </message>
     <message>
         <source>The bundle of an imported node changes its present installation. To install a node anew, remove &quot;importedFrom&quot;, &quot;imported&quot; and &quot;localFolder&quot; from its entry, and name another node in &quot;like&quot;.</source>
@@ -12324,14 +11872,6 @@
         <translation>Stellen Sie den Plan bereit. Haben die Knoten ihn schon, entfernen Sie jedes andere -Duser.timezone aus der Umgebung und dem Startbefehl der Server. Stoppen Sie dann alle Server und starten Sie sie wieder</translation>
     </message>
     <message>
-        <source>Set cluster/timeZone in the plan, or give all hosts one time zone</source>
-        <translation>Legen Sie cluster/timeZone im Plan fest oder geben Sie allen Hosts dieselbe Zeitzone</translation>
-    </message>
-    <message>
-        <source>Enter a time zone on the Nodes page, or give all hosts one time zone</source>
-        <translation>Geben Sie auf der Seite „Knoten“ eine Zeitzone ein oder geben Sie allen Hosts dieselbe Zeitzone</translation>
-    </message>
-    <message>
         <source>The time zone is %1 on %2, but %3 on %4</source>
         <translation>Die Zeitzone ist %1 auf %2, aber %3 auf %4</translation>
     </message>
@@ -12494,14 +12034,6 @@
         <translation>Der Keystore des Clusters wird benötigt, ist aber nicht auf diesem Computer. Bitten Sie die Person, die ihn erstellt hat, um die Datei und ihr Passwort, und kopieren Sie die Datei nach %1. Mit Zugriff über SSH ruft `das-setup keys --from-nodes` beides ab</translation>
     </message>
     <message>
-        <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1</source>
-        <translation>Der Keystore des Clusters wird benötigt, ist aber nicht auf diesem Computer. Bitten Sie die Person, die ihn erstellt hat, um die Datei und ihr Passwort, und kopieren Sie die Datei nach %1</translation>
-    </message>
-    <message>
-        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
-        <translation>Erneuern Sie es mit demselben Schlüssel: Führen Sie mit dem Keystore im Plan `das-setup keys --renew` aus und stellen Sie dann bereit</translation>
-    </message>
-    <message>
         <source>The folders %1 and %2 can still have passwords of Secure Vault in plain text. Delete both, and any earlier bundles. The earlier deployments can then no longer be undone</source>
         <translation>Die Ordner %1 und %2 können noch Passwörter von Secure Vault im Klartext enthalten. Löschen Sie beide und alle früheren Bundles. Die früheren Bereitstellungen lassen sich dann nicht mehr rückgängig machen</translation>
     </message>
@@ -12552,14 +12084,6 @@
     <message>
         <source>These nodes have no backup of the last deployment: %1. The undo therefore takes back all deployments, and restores the original files. To take back less, deploy an earlier plan instead.</source>
         <translation>Diese Knoten haben keine Sicherung der letzten Bereitstellung: %1. Daher werden alle Bereitstellungen rückgängig gemacht und die Originaldateien wiederhergestellt. Um weniger zurückzunehmen, stellen Sie stattdessen einen früheren Plan bereit.</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster. To save the key first, run `das-setup keys --from-nodes`.</source>
-        <translation>Dies macht die erste Bereitstellung mindestens eines Knotens rückgängig. Dieser Knoten verliert die Einstellungen, die Passwörter und den Schlüssel, die DAS Setup geschrieben hat. Wurde er aus dem Produktpaket eingerichtet, verlässt er den Cluster. Um den Schlüssel vorher zu sichern, führen Sie `das-setup keys --from-nodes` aus.</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster.</source>
-        <translation>Dies macht die erste Bereitstellung mindestens eines Knotens rückgängig. Dieser Knoten verliert die Einstellungen, die Passwörter und den Schlüssel, die DAS Setup geschrieben hat. Wurde er aus dem Produktpaket eingerichtet, verlässt er den Cluster.</translation>
     </message>
     <message>
         <source>Undo the first deployment of these nodes?</source>
@@ -12898,14 +12422,6 @@
         <translation>Rückgängig: %1</translation>
     </message>
     <message>
-        <source>Use a supported pattern</source>
-        <translation>Verwenden Sie ein unterstütztes Muster</translation>
-    </message>
-    <message>
-        <source>On the Nodes page, let each new node take the settings of a running node</source>
-        <translation>Lassen Sie auf der Seite „Knoten“ jeden neuen Knoten die Einstellungen eines laufenden Knotens übernehmen</translation>
-    </message>
-    <message>
         <source>%1 is not a NameNode: %2</source>
         <translation>%1 ist kein NameNode: %2</translation>
     </message>
@@ -12972,6 +12488,290 @@
     <message>
         <source>Prints a log to the standard error output</source>
         <translation>Gibt ein Protokoll auf der Standardfehlerausgabe aus</translation>
+    </message>
+    <message>
+        <source>a plan cannot contain a password; remove it, and enter it in the window, or use --secrets FILE or the environment</source>
+        <translation>ein Plan darf kein Passwort enthalten; entfernen Sie es und geben Sie es im Fenster ein oder verwenden Sie --secrets FILE oder die Umgebung</translation>
+    </message>
+    <message>
+        <source>Enter a datasource; the Review page and `das-setup diff` show where</source>
+        <translation>Tragen Sie eine Datenquelle ein; die Seite „Überprüfung“ und `das-setup diff` zeigen, wo</translation>
+    </message>
+    <message>
+        <source>Add the mount; the Review page and `das-setup diff` show it</source>
+        <translation>Fügen Sie den Mount hinzu; die Seite „Überprüfung“ und `das-setup diff` zeigen ihn</translation>
+    </message>
+    <message>
+        <source>List the tables in purge-include-tables, or enter the days to keep events on the Event store page (eventStore.keepDays in the plan file)</source>
+        <translation>Führen Sie die Tabellen in purge-include-tables auf oder geben Sie auf der Seite Ereignisspeicher ein, wie viele Tage Ereignisse aufbewahrt werden (eventStore.keepDays in der Plandatei)</translation>
+    </message>
+    <message>
+        <source>Enter the days to keep events on the Event store page (eventStore.keepDays in the plan file). That purges only the tables of raw events</source>
+        <translation>Geben Sie auf der Seite Ereignisspeicher ein, wie viele Tage Ereignisse aufbewahrt werden (eventStore.keepDays in der Plandatei). Dann werden nur die Tabellen mit Rohereignissen bereinigt</translation>
+    </message>
+    <message>
+        <source>Choose the whole installation folder. To import only some configuration files, name the product: das-setup import --product ID</source>
+        <translation>Wählen Sie den ganzen Installationsordner. Um nur einige Konfigurationsdateien zu importieren, nennen Sie das Produkt: das-setup import --product ID</translation>
+    </message>
+    <message>
+        <source>Review the change: open the Review page, or run `das-setup diff`</source>
+        <translation>Sehen Sie sich die Änderung an: Öffnen Sie die Seite „Überprüfung“ oder führen Sie `das-setup diff` aus</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because only the nodes have named it. Use it only if you trust that host (ssh/jumpHost in the plan file).</source>
+        <translation>Er ist nicht im Plan enthalten, weil nur die Knoten ihn genannt haben. Verwenden Sie ihn nur, wenn Sie diesem Host vertrauen (ssh/jumpHost in der Plandatei).</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because no other node confirms it. Use it only if that is your user (ssh/user in the plan file).</source>
+        <translation>Er steht nicht im Plan, weil kein anderer Knoten ihn bestätigt. Verwenden Sie ihn nur, wenn das Ihr Benutzer ist (ssh/user in der Plandatei).</translation>
+    </message>
+    <message>
+        <source>Check their addresses. When they respond, open the Review page, or run `das-setup diff`</source>
+        <translation>Prüfen Sie ihre Adressen. Sobald sie antworten, öffnen Sie die Seite „Überprüfung“ oder führen Sie `das-setup diff` aus</translation>
+    </message>
+    <message>
+        <source>Review the differences: open the Review page, or run `das-setup diff`</source>
+        <translation>Überprüfen Sie die Unterschiede: Öffnen Sie die Seite „Überprüfung“ oder führen Sie `das-setup diff` aus</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar to the plan, or download it on the Review page or with --fetch-jars</source>
+        <translation>Fügen Sie dem Plan die JAR-Datei des Treibers hinzu oder laden Sie sie auf der Seite „Überprüfung“ oder mit --fetch-jars herunter</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or deploy into its folder on its host (`das-setup deploy --local`)</source>
+        <translation>%1 ist ein eigenständiger Server ohne Adresse; erstellen Sie ein Bundle oder stellen Sie auf seinem Host in seinen Ordner bereit (`das-setup deploy --local`)</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or deploy into the folder on each host (`das-setup deploy --local`).</source>
+        <translation>Eine Bereitstellung über SSH unterstützt Secure Vault nicht, da es auf jedem Host das Keystore-Passwort abfragt. Wenn die Knoten Secure Vault haben, erstellen Sie Bundles oder stellen Sie auf jedem Host in den Ordner bereit (`das-setup deploy --local`).</translation>
+    </message>
+    <message>
+        <source>To index them later, click Index again on the Cluster page, or run `das-setup reindex`.</source>
+        <translation>Um sie später zu indizieren, klicken Sie auf der Seite Cluster auf Neu indizieren oder führen Sie `das-setup reindex` aus.</translation>
+    </message>
+    <message>
+        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers (`das-setup stop`, `das-setup start`)</source>
+        <translation>%1 wurde nicht neu gestartet, da %2 währenddessen übernehmen muss und nicht bekannt ist, ob dieser Knoten läuft. Starten Sie ihn zuerst oder stoppen und starten Sie alle Server (`das-setup stop`, `das-setup start`)</translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, and compare the members (on the Review page, or with `das-setup diff`). If the parts do not merge, restart the smaller one</source>
+        <translation>Öffnen Sie den Cluster-Port in beide Richtungen und vergleichen Sie die Mitglieder (auf der Seite „Überprüfung“ oder mit `das-setup diff`). Wenn sich die Teile nicht vereinen, starten Sie den kleineren neu</translation>
+    </message>
+    <message>
+        <source>Compare the node&apos;s files with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Vergleichen Sie die Dateien des Knotens mit dem Plan: Öffnen Sie die Seite „Überprüfung“ oder führen Sie `das-setup diff` aus</translation>
+    </message>
+    <message>
+        <source>When all indexers run, click Index again on the Cluster page, or run `das-setup reindex`</source>
+        <translation>Wenn alle Indexer laufen, klicken Sie auf der Seite Cluster auf Neu indizieren oder führen Sie `das-setup reindex` aus</translation>
+    </message>
+    <message>
+        <source>Free port %1, compare axis2.xml with the plan (on the Review page, or with `das-setup diff`), then restart the node</source>
+        <translation>Geben Sie Port %1 frei, vergleichen Sie axis2.xml mit dem Plan (auf der Seite „Überprüfung“ oder mit `das-setup diff`) und starten Sie dann den Knoten neu</translation>
+    </message>
+    <message>
+        <source>Compare domain, addresses and members (on the Review page, or with `das-setup diff`). Open the cluster port in both directions</source>
+        <translation>Vergleichen Sie Domäne, Adressen und Mitglieder (auf der Seite „Überprüfung“ oder mit `das-setup diff`). Öffnen Sie den Cluster-Port in beide Richtungen</translation>
+    </message>
+    <message>
+        <source>Compare event-processor.xml with the plan (on the Review page, or with `das-setup diff`), and find errors above this line</source>
+        <translation>Vergleichen Sie event-processor.xml mit dem Plan (auf der Seite „Überprüfung“ oder mit `das-setup diff`) und suchen Sie oberhalb dieser Zeile nach Fehlern</translation>
+    </message>
+    <message>
+        <source>Set AutoCommit to false on this node: deploy the plan again</source>
+        <translation>Setzen Sie AutoCommit auf diesem Knoten auf false: Stellen Sie den Plan erneut bereit</translation>
+    </message>
+    <message>
+        <source>Start the node, or check where log4j.properties sends the log. On the command line, choose its log with --logs %1=FILE</source>
+        <translation>Starten Sie den Knoten oder prüfen Sie, wohin log4j.properties das Log schreibt. Auf der Befehlszeile wählen Sie sein Log mit --logs %1=FILE</translation>
+    </message>
+    <message>
+        <source>Restart the server (`das-setup start`)</source>
+        <translation>Starten Sie den Server neu (`das-setup start`)</translation>
+    </message>
+    <message>
+        <source>Enter a time zone on the Nodes page (cluster/timeZone in the plan file), or give all hosts one time zone</source>
+        <translation>Geben Sie auf der Seite „Knoten“ eine Zeitzone ein (cluster/timeZone in der Plandatei) oder geben Sie allen Hosts dieselbe Zeitzone</translation>
+    </message>
+    <message>
+        <source>This is only a copy of the configuration of %1. Create bundles, deploy over SSH, or choose its installation folder under &quot;Into DAS_HOME folders&quot; (&quot;localFolder&quot; in the plan file)</source>
+        <translation>Dies ist nur eine Kopie der Konfiguration von %1. Erstellen Sie Bundles, stellen Sie über SSH bereit oder wählen Sie unter „In DAS_HOME-Ordner“ seinen Installationsordner (&quot;localFolder&quot; in der Plandatei)</translation>
+    </message>
+    <message>
+        <source>The files of the imported node %1 are not on this computer. Deploy over SSH, or choose an unpacked copy of its configuration under &quot;Into DAS_HOME folders&quot; (&quot;localFolder&quot; in the plan file)</source>
+        <translation>Die Dateien des importierten Knotens %1 liegen nicht auf diesem Computer. Stellen Sie über SSH bereit oder wählen Sie unter „In DAS_HOME-Ordner“ eine entpackte Kopie seiner Konfiguration (&quot;localFolder&quot; in der Plandatei)</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Enter the keystore password on the Security page, or use --secrets FILE</source>
+        <translation>%1 fehlt. Geben Sie das Keystore-Passwort auf der Seite „Sicherheit“ ein oder verwenden Sie --secrets FILE</translation>
+    </message>
+    <message>
+        <source>A keystore in the PKCS12 format cannot be read without its password; convert it on the Security page, or run `das-setup keys`</source>
+        <translation>Ein Keystore im PKCS12-Format kann ohne sein Passwort nicht gelesen werden; konvertieren Sie ihn auf der Seite „Sicherheit“ oder führen Sie `das-setup keys` aus</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Enter this password in the window, or use --secrets FILE</source>
+        <translation>%1 fehlt. Geben Sie dieses Passwort im Fenster ein oder verwenden Sie --secrets FILE</translation>
+    </message>
+    <message>
+        <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page. On the command line, use --secrets FILE.</source>
+        <translation>Damit alle Knoten dasselbe Passwort erhalten, geben Sie das aktuelle ein und stellen Sie bereit. Geben Sie das des Administrators auf der Seite Sicherheit ein, jedes andere unter „Passwort ändern“ auf der Seite Überprüfung. Auf der Befehlszeile verwenden Sie --secrets FILE.</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not turn Secure Vault on. Deploy without it (cluster/secureVault in the plan file), run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
+        <translation>DAS Setup aktiviert Secure Vault nicht. Stellen Sie ohne Secure Vault (cluster/secureVault in der Plandatei) bereit, führen Sie auf jedem Knoten ciphertool.sh von WSO2 aus und importieren Sie dann den Cluster</translation>
+    </message>
+    <message>
+        <source>Renew it with the same key: with the keystore in the plan, click Renew certificate on the Security page, or run `das-setup keys --renew`. Then deploy</source>
+        <translation>Erneuern Sie es mit demselben Schlüssel: Klicken Sie mit dem Keystore im Plan auf der Seite „Sicherheit“ auf „Zertifikat erneuern“ oder führen Sie `das-setup keys --renew` aus. Stellen Sie dann bereit</translation>
+    </message>
+    <message>
+        <source>Give the cluster its own key pair on the Security page, or run `das-setup keys`</source>
+        <translation>Geben Sie dem Cluster auf der Seite „Sicherheit“ ein eigenes Schlüsselpaar oder führen Sie `das-setup keys` aus</translation>
+    </message>
+    <message>
+        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. To keep them, remove registry/mount from the plan file.</source>
+        <translation>Der Plan ersetzt die lokalen Registrys durch die gemeinsame. Ein Server, der schon ohne die gemeinsame Registry gelaufen ist, löscht dann seine Dashboards und Einstellungen, und kein Rückgängigmachen stellt sie wieder her. Um sie zu behalten, entfernen Sie registry/mount aus der Plandatei.</translation>
+    </message>
+    <message>
+        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the key first, copy the keystore from a node, or run `das-setup keys --from-nodes`.</source>
+        <translation>Die Knoten würden ihren Schlüssel verlieren und einen anderen erhalten. Publisher, die nur dem aktuellen Zertifikat vertrauen, könnten sich nicht mehr verbinden. Um den Schlüssel vorher zu sichern, kopieren Sie den Keystore von einem Knoten oder führen Sie `das-setup keys --from-nodes` aus.</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster. To save the key first, copy the keystore from a node, or run `das-setup keys --from-nodes`.</source>
+        <translation>Dies macht die erste Bereitstellung mindestens eines Knotens rückgängig. Dieser Knoten verliert die Einstellungen, die Passwörter und den Schlüssel, die DAS Setup geschrieben hat. Wurde er aus dem Produktpaket eingerichtet, verlässt er den Cluster. Um den Schlüssel vorher zu sichern, kopieren Sie den Keystore von einem Knoten oder führen Sie `das-setup keys --from-nodes` aus.</translation>
+    </message>
+    <message>
+        <source>Use a supported pattern (%1)</source>
+        <translation>Verwenden Sie ein unterstütztes Muster (%1)</translation>
+    </message>
+    <message>
+        <source>To download %1 (%2), click Download on the Review page, or add --fetch-jars when you deploy or create bundles</source>
+        <translation>Um %1 (%2) herunterzuladen, klicken Sie auf der Seite „Überprüfung“ auf „Herunterladen“ oder fügen Sie beim Bereitstellen oder beim Erstellen der Bundles --fetch-jars hinzu</translation>
+    </message>
+    <message>
+        <source>To download them, click Download on the Review page, or add --fetch-jars when you deploy or create bundles</source>
+        <translation>Um sie herunterzuladen, klicken Sie auf der Seite „Überprüfung“ auf „Herunterladen“ oder fügen Sie beim Bereitstellen oder beim Erstellen der Bundles --fetch-jars hinzu</translation>
+    </message>
+    <message>
+        <source>Copy the keystore to this computer, or run `das-setup keys --from-nodes`</source>
+        <translation>Kopieren Sie den Keystore auf diesen Computer oder führen Sie `das-setup keys --from-nodes` aus</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Convert to JKS on the Security page, or run `das-setup keys`</source>
+        <translation>Klicken Sie mit dem Keystore im Plan auf der Seite „Sicherheit“ auf „In JKS konvertieren“ oder führen Sie `das-setup keys` aus</translation>
+    </message>
+    <message>
+        <source>Compare the plan with the nodes on the Review page, or run `das-setup diff`</source>
+        <translation>Vergleichen Sie den Plan auf der Seite „Überprüfung“ mit den Knoten oder führen Sie `das-setup diff` aus</translation>
+    </message>
+    <message>
+        <source>On the Nodes page, let each new node take the settings of a running node (&quot;like&quot; in the plan file)</source>
+        <translation>Lassen Sie auf der Seite „Knoten“ jeden neuen Knoten die Einstellungen eines laufenden Knotens übernehmen (&quot;like&quot; in der Plandatei)</translation>
+    </message>
+    <message>
+        <source>Anyone can sign in to the management console, unless you supply another password with every deployment. In the plan file, set security/ownAdminLogin, so that a password is generated.</source>
+        <translation>Jeder kann sich an der Managementkonsole anmelden, sofern Sie nicht bei jeder Bereitstellung ein anderes Passwort angeben. Setzen Sie in der Plandatei security/ownAdminLogin, damit ein Passwort generiert wird.</translation>
+    </message>
+    <message>
+        <source>Keys in the plan file: %1</source>
+        <translation>Schlüssel in der Plandatei: %1</translation>
+    </message>
+    <message>
+        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Copy it to this computer, or run `das-setup keys --from-nodes`. Then deploy again</source>
+        <translation>%1 hat eine Änderung des Schlüssels oder des Zertifikats verpasst und braucht den Keystore. Kopieren Sie ihn auf diesen Computer oder führen Sie `das-setup keys --from-nodes` aus. Stellen Sie dann erneut bereit</translation>
+    </message>
+    <message>
+        <source>Convert its tables as the troubleshooting guide explains. The command das-setup test --json prints the SQL statements as “conversion”</source>
+        <translation>Wandeln Sie ihre Tabellen um, wie es die Anleitung zur Fehlerbehebung erklärt. Der Befehl das-setup test --json gibt die SQL-Anweisungen als „conversion“ aus</translation>
+    </message>
+    <message>
+        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>Tragen Sie die Namen aller HBase- und ZooKeeper-Hosts im DNS oder in der hosts-Datei ein. „Hosts prüfen“ auf der Seite „Knoten“ oder `das-setup deploy --check` testet die Verbindung von jedem Knoten aus</translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>Prüfen Sie Adresse, Port und Firewall. „Hosts prüfen“ auf der Seite „Knoten“ oder `das-setup deploy --check` testet die Verbindung von jedem Knoten aus</translation>
+    </message>
+    <message>
+        <source>Check that all indexers run, then index those events again: click Index again on the Cluster page, or run `das-setup reindex`</source>
+        <translation>Prüfen Sie, ob alle Indexer laufen, und indizieren Sie diese Ereignisse dann neu: Klicken Sie auf der Seite „Cluster“ auf „Neu indizieren“ oder führen Sie `das-setup reindex` aus</translation>
+    </message>
+    <message>
+        <source>Check the NameNode&apos;s name and port. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>Prüfen Sie Namen und Port des NameNode. „Hosts prüfen“ auf der Seite „Knoten“ oder `das-setup deploy --check` testet die Verbindung von jedem Knoten aus</translation>
+    </message>
+    <message>
+        <source>Check the user&apos;s permission to commit: test the connection on the Synchronizer page, or run `das-setup test`</source>
+        <translation>Prüfen Sie, ob der Benutzer committen darf: Testen Sie die Verbindung auf der Seite „Synchronizer“ oder führen Sie `das-setup test` aus</translation>
+    </message>
+    <message>
+        <source>Compare DeploymentSynchronizer in carbon.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Vergleichen Sie DeploymentSynchronizer in carbon.xml mit dem Plan: Öffnen Sie die Seite „Überprüfung“ oder führen Sie `das-setup diff` aus</translation>
+    </message>
+    <message>
+        <source>Compare analytics-config.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Vergleichen Sie analytics-config.xml mit dem Plan: Öffnen Sie die Seite „Überprüfung“ oder führen Sie `das-setup diff` aus</translation>
+    </message>
+    <message>
+        <source>Compare it with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Vergleichen Sie dies mit dem Plan: Öffnen Sie die Seite „Überprüfung“ oder führen Sie `das-setup diff` aus</translation>
+    </message>
+    <message>
+        <source>Compare registry.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Vergleichen Sie registry.xml mit dem Plan: Öffnen Sie die Seite „Überprüfung“ oder führen Sie `das-setup diff` aus</translation>
+    </message>
+    <message>
+        <source>Convert the table to the character set binary. For API Manager&apos;s statistics, test the connection (on the Databases page, or with `das-setup test`), which explains how</source>
+        <translation>Wandeln Sie die Tabelle in den Zeichensatz binary um. Testen Sie für die Statistiken von API Manager die Verbindung (auf der Seite „Datenbanken“ oder mit `das-setup test`); der Test erklärt, wie</translation>
+    </message>
+    <message>
+        <source>Create the database on the Databases page, or run `das-setup databases`</source>
+        <translation>Erstellen Sie die Datenbank auf der Seite Datenbanken oder führen Sie `das-setup databases` aus</translation>
+    </message>
+    <message>
+        <source>Deploy the plan again</source>
+        <translation>Stellen Sie den Plan erneut bereit</translation>
+    </message>
+    <message>
+        <source>Deploy the plan again. For an imported cluster, the Review page and `das-setup diff` name the line to add to spark-defaults.conf</source>
+        <translation>Stellen Sie den Plan erneut bereit. Bei einem importierten Cluster nennen die Seite „Überprüfung“ und `das-setup diff` die Zeile, die in spark-defaults.conf einzutragen ist</translation>
+    </message>
+    <message>
+        <source>Drop the database, then create it on the Databases page, or run `das-setup databases --create --tables`. That adds the keys</source>
+        <translation>Löschen Sie die Datenbank und erstellen Sie sie dann auf der Seite „Datenbanken“ neu oder führen Sie `das-setup databases --create --tables` aus. Dies fügt die Schlüssel hinzu</translation>
+    </message>
+    <message>
+        <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Suchen Sie oberhalb dieser Zeile nach Datenquellenfehlern. Vergleichen Sie stats-datasources.xml mit dem Plan: Öffnen Sie die Seite „Überprüfung“ oder führen Sie `das-setup diff` aus</translation>
+    </message>
+    <message>
+        <source>Grant that user read, write and create on the namespace default, then restart the server. The connection test (on the Event store page, or with `das-setup test`) names the grant</source>
+        <translation>Erteilen Sie diesem Benutzer Lesen, Schreiben und Erstellen im Namensraum default, und starten Sie den Server neu. Der Verbindungstest (auf der Seite „Ereignisspeicher“ oder mit `das-setup test`) nennt die Anweisung</translation>
+    </message>
+    <message>
+        <source>Read the SQL message in this line. Test the connection (on the Databases page, or with `das-setup test`)</source>
+        <translation>Lesen Sie die SQL-Meldung in dieser Zeile. Testen Sie die Verbindung (auf der Seite „Datenbanken“ oder mit `das-setup test`)</translation>
+    </message>
+    <message>
+        <source>Set localMemberHost to the node&apos;s address: deploy the plan again</source>
+        <translation>Setzen Sie localMemberHost auf die Adresse des Knotens: Stellen Sie den Plan erneut bereit</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`), which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
+        <translation>Testen Sie die Verbindung (auf der Seite „Datenbanken“ oder mit `das-setup test`); der Test prüft Rechte und Servereinstellungen. Besteht der Test nach einem Umschalten der Datenbank, starten Sie den Server neu, dessen Pool noch den alten primären Server nutzt. Vergleichen Sie sonst rdbms-config.xml mit der Originaldatei</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`), which names the setting that is needed</source>
+        <translation>Testen Sie die Verbindung (auf der Seite „Datenbanken“ oder mit `das-setup test`); der Test nennt die benötigte Einstellung</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`), which names the tables and the statement that corrects them</source>
+        <translation>Testen Sie die Verbindung (auf der Seite „Datenbanken“ oder mit `das-setup test`); der Test nennt die Tabellen und die Anweisung, die sie korrigiert</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`). Compare the datasource with cipher-text.properties</source>
+        <translation>Testen Sie die Verbindung (auf der Seite „Datenbanken“ oder mit `das-setup test`). Vergleichen Sie die Datenquelle mit cipher-text.properties</translation>
     </message>
 </context>
 <context>

@@ -492,10 +492,6 @@
         <translation>El elemento falta o está mal escrito.</translation>
     </message>
     <message>
-        <source>Enter a datasource; `das-setup diff` shows where</source>
-        <translation>Introduzca una fuente de datos; `das-setup diff` muestra dónde</translation>
-    </message>
-    <message>
         <source>%1 keeps %2 in its own database</source>
         <translation>%1 guarda %2 en su propia base de datos</translation>
     </message>
@@ -666,10 +662,6 @@
     <message>
         <source>It does not share that part of the registry.</source>
         <translation>No comparte esa parte del registro.</translation>
-    </message>
-    <message>
-        <source>Add the mount; `das-setup diff` shows it</source>
-        <translation>Agregue el montaje; `das-setup diff` lo muestra</translation>
     </message>
     <message>
         <source>%1: the mount of %2 has no database</source>
@@ -846,10 +838,6 @@
     <message>
         <source>duplicate key</source>
         <translation>clave duplicada</translation>
-    </message>
-    <message>
-        <source>a plan cannot contain a password; use --secrets FILE or the environment</source>
-        <translation>un plan no puede contener una contraseña; use --secrets FILE o el entorno</translation>
     </message>
     <message>
         <source>a cluster can have at most %1 nodes</source>
@@ -2052,16 +2040,8 @@
         <translation>DAS Setup no admite este producto.</translation>
     </message>
     <message>
-        <source>%1 does not support the pattern %2</source>
-        <translation>%1 no admite el patrón %2</translation>
-    </message>
-    <message>
         <source>Its guides describe other patterns.</source>
         <translation>Sus guías describen otros patrones.</translation>
-    </message>
-    <message>
-        <source>Switch to %1</source>
-        <translation>Cambiar a %1</translation>
     </message>
     <message>
         <source>The product pack is missing</source>
@@ -3028,10 +3008,6 @@
         <translation>Falta una base de datos</translation>
     </message>
     <message>
-        <source>Create it: das-setup databases</source>
-        <translation>Créela: das-setup databases</translation>
-    </message>
-    <message>
         <source>A statement of a database script failed</source>
         <translation>Falló una sentencia de un script de base de datos</translation>
     </message>
@@ -3104,10 +3080,6 @@
         <translation>La fuente de datos de HBase no es válida</translation>
     </message>
     <message>
-        <source>Compare it with the plan: das-setup diff</source>
-        <translation>Compárelo con el plan: das-setup diff</translation>
-    </message>
-    <message>
         <source>HBase cannot be reached</source>
         <translation>No se puede acceder a HBase</translation>
     </message>
@@ -3122,10 +3094,6 @@
     <message>
         <source>A record store could not be created</source>
         <translation>No se pudo crear un almacén de registros</translation>
-    </message>
-    <message>
-        <source>Compare analytics-config.xml with the plan: das-setup diff</source>
-        <translation>Compare analytics-config.xml con el plan: das-setup diff</translation>
     </message>
     <message>
         <source>The primary store in analytics-config.xml does not exist</source>
@@ -3166,10 +3134,6 @@
     <message>
         <source>A mount has no registry instance and is ignored</source>
         <translation>Un montaje no tiene instancia de registro y se ignora</translation>
-    </message>
-    <message>
-        <source>Compare registry.xml with the plan: das-setup diff</source>
-        <translation>Compare registry.xml con el plan: das-setup diff</translation>
     </message>
     <message>
         <source>The user store failed to start</source>
@@ -3368,10 +3332,6 @@
         <translation>La URL del sincronizador de despliegues no es válida</translation>
     </message>
     <message>
-        <source>Compare DeploymentSynchronizer in carbon.xml with the plan: das-setup diff</source>
-        <translation>Compare DeploymentSynchronizer de carbon.xml con el plan: das-setup diff</translation>
-    </message>
-    <message>
         <source>The folder in the Subversion repository could not be created</source>
         <translation>No se pudo crear la carpeta en el repositorio de Subversion</translation>
     </message>
@@ -3402,10 +3362,6 @@
     <message>
         <source>The log contains no server messages</source>
         <translation>El log no contiene mensajes del servidor</translation>
-    </message>
-    <message>
-        <source>Start the node, or choose its wso2carbon.log with --logs %1=FILE</source>
-        <translation>Inicie el nodo o elija su wso2carbon.log con --logs %1=FILE</translation>
     </message>
     <message>
         <source>Copy the older wso2carbon.log.YYYY-MM-DD to the same folder</source>
@@ -3456,10 +3412,6 @@
         <translation>Hazelcast usa el puerto %1 en lugar del %2</translation>
     </message>
     <message>
-        <source>Free port %1, compare axis2.xml with das-setup diff, then restart the node</source>
-        <translation>Libere el puerto %1, compare axis2.xml con das-setup diff y reinicie el nodo</translation>
-    </message>
-    <message>
         <source>Hazelcast announces this node at %1 instead of %2</source>
         <translation>Hazelcast anuncia este nodo en %1 en lugar de %2</translation>
     </message>
@@ -3470,10 +3422,6 @@
     <message>
         <source>Not in one cluster with %1</source>
         <translation>No está en el mismo clúster que %1</translation>
-    </message>
-    <message>
-        <source>Compare domain, addresses and members (das-setup diff). Open the cluster port in both directions</source>
-        <translation>Compare el dominio, las direcciones y los miembros (das-setup diff). Abra el puerto de clúster en ambos sentidos</translation>
     </message>
     <message>
         <source>%1 is in the cluster, but not in the plan</source>
@@ -3494,10 +3442,6 @@
     <message>
         <source>Split brain: its leader is %1, unlike that of %2</source>
         <translation>Split brain: su líder es %1, distinto del de %2</translation>
-    </message>
-    <message>
-        <source>Compare the node&apos;s files with the plan: das-setup diff</source>
-        <translation>Compare los archivos del nodo con el plan: das-setup diff</translation>
     </message>
     <message>
         <source>%1 does not exist</source>
@@ -3546,10 +3490,6 @@
     <message>
         <source>Event processing did not start in HA mode</source>
         <translation>El procesamiento de eventos no se inició en modo HA</translation>
-    </message>
-    <message>
-        <source>Compare event-processor.xml with the plan (das-setup diff), and find errors above this line</source>
-        <translation>Compare event-processor.xml con el plan (das-setup diff) y busque errores antes de esta línea</translation>
     </message>
     <message>
         <source>%1 is also active: every result is published twice</source>
@@ -4671,10 +4611,6 @@
         <translation>Introduzca el mismo servidor de correo en output-event-adapters.xml de ambos</translation>
     </message>
     <message>
-        <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff</source>
-        <translation>Busque errores de fuentes de datos antes de esta línea. Compare stats-datasources.xml con el plan: das-setup diff</translation>
-    </message>
-    <message>
         <source>API Manager&apos;s statistics database is not available to Spark</source>
         <translation>La base de datos de estadísticas de API Manager no está disponible para Spark</translation>
     </message>
@@ -5179,10 +5115,6 @@
         <translation>Tomar la configuración de %1</translation>
     </message>
     <message>
-        <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation>Haga que cada nodo nuevo tome la configuración de un nodo en ejecución (&quot;like&quot;)</translation>
-    </message>
-    <message>
         <source>%1 cannot be skipped: a new node takes its settings</source>
         <translation>No se puede omitir %1: un nodo nuevo toma su configuración</translation>
     </message>
@@ -5599,10 +5531,6 @@
         <translation>La contraseña de un keystore es incorrecta</translation>
     </message>
     <message>
-        <source>%1 is missing; use --secrets FILE</source>
-        <translation>falta %1; use --secrets FILE</translation>
-    </message>
-    <message>
         <source>Start the other nodes of this role. If they run, restart this one</source>
         <translation>Inicie los demás nodos de este rol. Si están en ejecución, reinicie este</translation>
     </message>
@@ -5861,10 +5789,6 @@
         <translation>Falta su controlador JDBC: %1</translation>
     </message>
     <message>
-        <source>Add the driver&apos;s jar to the plan, or download it with --fetch-jars</source>
-        <translation>Agregue al plan el jar del controlador o descárguelo con --fetch-jars</translation>
-    </message>
-    <message>
         <source>%1 GB free</source>
         <translation>%1 GB libres</translation>
     </message>
@@ -5923,10 +5847,6 @@
     <message>
         <source>Let each node reach the other&apos;s cluster port, and stop servers that were started with older files</source>
         <translation>Permita que cada nodo acceda al puerto de clúster del otro y detenga los servidores que se iniciaron con archivos anteriores</translation>
-    </message>
-    <message>
-        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup deploy --local` on its host</source>
-        <translation>%1 es un servidor independiente sin dirección; cree un paquete o ejecute `das-setup deploy --local` en su host</translation>
     </message>
     <message>
         <source>An import signs in to at most %1 members</source>
@@ -6091,26 +6011,6 @@
     <message>
         <source>&quot;%1&quot; is not a valid name for SSH</source>
         <translation>&quot;%1&quot; no es un nombre válido para SSH</translation>
-    </message>
-    <message>
-        <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
-        <translation>Establezca AutoCommit en false en este nodo: das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Check the user&apos;s permission to commit with das-setup test</source>
-        <translation>Compruebe con das-setup test el permiso del usuario para hacer commit</translation>
-    </message>
-    <message>
-        <source>Deploy the plan again: das-setup deploy --local</source>
-        <translation>Vuelva a desplegar el plan: das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
-        <translation>Indique en localMemberHost la dirección del nodo: das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
-        <translation>Pruebe la conexión con das-setup test. Compare la fuente de datos con cipher-text.properties</translation>
     </message>
     <message>
         <source>The product pack %1 does not exist, so its files and jars are not checked</source>
@@ -6967,10 +6867,6 @@
         <translation>Compare el dominio y los miembros, y reinicie este receptor</translation>
     </message>
     <message>
-        <source>Choose its log with --logs %1=FILE</source>
-        <translation>Elija su log con --logs %1=FILE</translation>
-    </message>
-    <message>
         <source>Cluster members and roles are not verified, because the log does not reach back to the start of the server</source>
         <translation>No se verifican los miembros del clúster ni los roles porque el log no se remonta al inicio del servidor</translation>
     </message>
@@ -7294,10 +7190,6 @@
         <translation>Confía en el certificado del clúster en lugar del predeterminado de WSO2</translation>
     </message>
     <message>
-        <source>A keystore in the PKCS12 format cannot be read without its password; convert it with `das-setup keys`</source>
-        <translation>Un keystore en formato PKCS12 no se puede leer sin su contraseña; conviértalo con `das-setup keys`</translation>
-    </message>
-    <message>
         <source>The keystore password is in Secure Vault, and is not changed; make sure that it is the new keystore&apos;s</source>
         <translation>La contraseña del keystore está en Secure Vault y no se cambia; asegúrese de que sea la del nuevo keystore</translation>
     </message>
@@ -7470,20 +7362,12 @@
         <translation>El servidor solo lee las tablas de purge-include-tables, por lo que no elimina nada.</translation>
     </message>
     <message>
-        <source>List the tables in purge-include-tables, or set eventStore.keepDays in the plan</source>
-        <translation>Enumere las tablas en purge-include-tables o establezca eventStore.keepDays en el plan</translation>
-    </message>
-    <message>
         <source>%1 purges all tables, including the summaries</source>
         <translation>%1 purga todas las tablas, incluidos los resúmenes</translation>
     </message>
     <message>
         <source>The dashboards lose their history together with the raw events.</source>
         <translation>Los paneles pierden su historial junto con los eventos sin procesar.</translation>
-    </message>
-    <message>
-        <source>Set eventStore.keepDays in the plan, which purges only the tables of raw events</source>
-        <translation>Establezca eventStore.keepDays en el plan, que solo purga las tablas de eventos sin procesar</translation>
     </message>
     <message>
         <source>the use of purging</source>
@@ -7536,10 +7420,6 @@
     <message>
         <source>%1: a deployment would change %2</source>
         <translation>%1: un despliegue cambiaría %2</translation>
-    </message>
-    <message>
-        <source>Review the change with `das-setup diff`</source>
-        <translation>Revise el cambio con `das-setup diff`</translation>
     </message>
     <message>
         <source>The program mvn (Maven) is not installed on this computer</source>
@@ -7881,14 +7761,6 @@
         <translation>Una pausa de Java más larga que este tiempo divide el clúster.</translation>
     </message>
     <message>
-        <source>%1. Then run `das-setup keys`</source>
-        <translation>%1. Después ejecute `das-setup keys`</translation>
-    </message>
-    <message>
-        <source>Run `das-setup keys` to create a key pair for this cluster</source>
-        <translation>Ejecute `das-setup keys` para crear un par de claves para este clúster</translation>
-    </message>
-    <message>
         <source>Anyone with a product pack could decrypt the traffic or impersonate a server.</source>
         <translation>Cualquiera que tenga una distribución del producto podría descifrar el tráfico o suplantar a un servidor.</translation>
     </message>
@@ -7899,10 +7771,6 @@
     <message>
         <source>Java 8u192 reports &quot;Invalid keystore format&quot; for the files of current tools. DAS Setup also cannot read the certificate of a running node.</source>
         <translation>Java 8u192 indica &quot;Invalid keystore format&quot; con los archivos de las herramientas actuales. Además, DAS Setup no puede leer el certificado de un nodo en ejecución.</translation>
-    </message>
-    <message>
-        <source>With this keystore in the plan, run `das-setup keys` to convert it to JKS</source>
-        <translation>Con este keystore en el plan, ejecute `das-setup keys` para convertirlo a JKS</translation>
     </message>
     <message>
         <source>The certificate has expired on %1</source>
@@ -8017,10 +7885,6 @@
         <translation>Sin ellas no se sincroniza nada. Faltan estos archivos: %1.</translation>
     </message>
     <message>
-        <source>Set security/ownAdminLogin, so that a password is generated</source>
-        <translation>Establezca security/ownAdminLogin para que se genere una contraseña</translation>
-    </message>
-    <message>
         <source>The plan keeps the default administrator password, admin</source>
         <translation>El plan conserva la contraseña predeterminada del administrador, admin</translation>
     </message>
@@ -8117,10 +7981,6 @@
         <translation>Agregue el parámetro de URL prepareThreshold=0 y después despliegue</translation>
     </message>
     <message>
-        <source>Drop the database, then run das-setup databases --create --tables, which adds the keys</source>
-        <translation>Elimine la base de datos y ejecute das-setup databases --create --tables, que agrega las claves</translation>
-    </message>
-    <message>
         <source>MySQL refuses the server&apos;s writes, because its binlog_format is STATEMENT</source>
         <translation>MySQL rechaza las escrituras del servidor porque su binlog_format es STATEMENT</translation>
     </message>
@@ -8131,14 +7991,6 @@
     <message>
         <source>PgBouncer refuses a parameter that the JDBC driver sends when it connects</source>
         <translation>PgBouncer rechaza un parámetro que el controlador JDBC envía al conectarse</translation>
-    </message>
-    <message>
-        <source>Run das-setup test, which names the setting that is needed</source>
-        <translation>Ejecute das-setup test, que indica el ajuste necesario</translation>
-    </message>
-    <message>
-        <source>Run das-setup test, which names the tables and the statement that corrects them</source>
-        <translation>Ejecute das-setup test, que indica las tablas y la sentencia que las corrige</translation>
     </message>
     <message>
         <source>Set binlog_format to ROW or MIXED in my.cnf. Restart MySQL, then the server</source>
@@ -8254,10 +8106,6 @@
         <translation>necesitó un segundo inicio porque seguía esperando a los demás servidores de tareas</translation>
     </message>
     <message>
-        <source>The plan sets registry/mount to &quot;replace&quot;. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. Remove that key from the plan to keep them.</source>
-        <translation>El plan establece registry/mount en &quot;replace&quot;. Un servidor que se haya ejecutado sin el registro compartido eliminará entonces sus paneles y su configuración, y deshacer no los restaura. Quite esa clave del plan para conservarlos.</translation>
-    </message>
-    <message>
         <source>Delete the dashboards and settings in the local registries?</source>
         <translation>¿Eliminar los paneles y la configuración de los registros locales?</translation>
     </message>
@@ -8356,10 +8204,6 @@
     <message>
         <source>The server has stored its dashboards and some settings in its local registry. They are not copied.</source>
         <translation>El servidor guardó sus paneles y parte de su configuración en su registro local. No se copian.</translation>
-    </message>
-    <message>
-        <source>Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf</source>
-        <translation>Vuelva a desplegar el plan. En un clúster importado, das-setup diff indica la línea que debe agregar a spark-defaults.conf</translation>
     </message>
     <message>
         <source>Harmless: a web application was deployed again, and one of its threads still runs</source>
@@ -8511,10 +8355,6 @@
     <message>
         <source>is already stopped</source>
         <translation>ya está detenido</translation>
-    </message>
-    <message>
-        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or use `das-setup stop` and `das-setup start`</source>
-        <translation>%1 no se reinició porque %2 debe relevarlo mientras tanto y no consta que esté en ejecución. Inicie primero ese nodo, o use `das-setup stop` y `das-setup start`</translation>
     </message>
     <message>
         <source>%1 is not a valid time limit</source>
@@ -8828,10 +8668,6 @@
         <translation>Quitarle nodos a otro clúster</translation>
     </message>
     <message>
-        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the current key first, run `das-setup keys --from-nodes`.</source>
-        <translation>Los nodos perderían su clave y recibirían otra. Los publicadores que solo confían en el certificado actual ya no podrían conectarse. Para guardar antes la clave actual, ejecute `das-setup keys --from-nodes`.</translation>
-    </message>
-    <message>
         <source>Replace the key of the nodes?</source>
         <translation>¿Reemplazar la clave de los nodos?</translation>
     </message>
@@ -8852,24 +8688,12 @@
         <translation>El clúster se desplegó a través del host de salto %1</translation>
     </message>
     <message>
-        <source>It is not in the plan, because only the nodes have named it.</source>
-        <translation>No está en el plan, porque solo los nodos lo han indicado.</translation>
-    </message>
-    <message>
-        <source>If you trust that host, enter it as ssh/jumpHost</source>
-        <translation>Si confía en ese host, introdúzcalo como ssh/jumpHost</translation>
-    </message>
-    <message>
         <source>The files of the nodes do not match the plan that they have stored</source>
         <translation>Los archivos de los nodos no coinciden con el plan que tienen guardado</translation>
     </message>
     <message>
         <source>The imported plan has the values of the files.</source>
         <translation>El plan importado tiene los valores de los archivos.</translation>
-    </message>
-    <message>
-        <source>Review the differences with `das-setup diff`</source>
-        <translation>Revise las diferencias con `das-setup diff`</translation>
     </message>
     <message>
         <source>Product</source>
@@ -9100,10 +8924,6 @@
         <translation>Split brain: los nodos forman clústeres separados (%1)</translation>
     </message>
     <message>
-        <source>Open the cluster port in both directions, and compare the members with das-setup diff. If the parts do not merge, restart the smaller one</source>
-        <translation>Abra el puerto de clúster en ambos sentidos y compare los miembros con das-setup diff. Si las partes no se unen, reinicie la más pequeña</translation>
-    </message>
-    <message>
         <source>Spark has stopped</source>
         <translation>Spark se detuvo</translation>
     </message>
@@ -9193,10 +9013,6 @@
     <message>
         <source>The start has failed, and the server does not try again until it is restarted</source>
         <translation>El inicio falló y el servidor no vuelve a intentarlo hasta que se reinicie</translation>
-    </message>
-    <message>
-        <source>Restart it: das-setup start</source>
-        <translation>Reinícielo: das-setup start</translation>
     </message>
     <message>
         <source>%1 is down</source>
@@ -9753,10 +9569,6 @@
         <translation>los NameNodes</translation>
     </message>
     <message>
-        <source>To import only some configuration files, name the product: das-setup import --product ID</source>
-        <translation>Para importar solo algunos archivos de configuración, indique el producto: das-setup import --product ID</translation>
-    </message>
-    <message>
         <source>%1 has only a part of an installation</source>
         <translation>%1 solo tiene una parte de una instalación</translation>
     </message>
@@ -9933,10 +9745,6 @@
         <translation>Se perdieron eventos porque el servidor de base de datos estaba en espera</translation>
     </message>
     <message>
-        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
-        <translation>Ejecute das-setup test, que comprueba los privilegios y los ajustes del servidor. Si pasa tras una conmutación de la base de datos, reinicie el servidor, cuyo pool aún usa el primario anterior. Si no, compare rdbms-config.xml con el archivo original</translation>
-    </message>
-    <message>
         <source>Spark&apos;s scripts create it at their first run. Check that a script has run, and that WSO2AM_STATS_DB leads to the same database in both products. With DAS 3.0, create the tables with API Manager&apos;s SQL script</source>
         <translation>Los scripts de Spark la crean en su primera ejecución. Compruebe que se ha ejecutado un script y que WSO2AM_STATS_DB lleva a la misma base de datos en ambos productos. Con DAS 3.0, cree las tablas con el script SQL de API Manager</translation>
     </message>
@@ -10009,32 +9817,12 @@
         <translation>Los nodos desplegados conservan su clave. Un primer despliegue y los paquetes de nodo necesitan el archivo.</translation>
     </message>
     <message>
-        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
-        <translation>Copie el archivo aquí o ejecute `das-setup keys --from-nodes`</translation>
-    </message>
-    <message>
         <source>locked by a deployment: %1</source>
         <translation>bloqueado por un despliegue: %1</translation>
     </message>
     <message>
         <source>&quot;%1&quot;, logged at least from %2 to %3</source>
         <translation>&quot;%1&quot;, registrado al menos desde el %2 hasta el %3</translation>
-    </message>
-    <message>
-        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. das-setup deploy --check tests the connection from each node</source>
-        <translation>Agregue los nombres de todos los hosts de HBase y ZooKeeper al DNS o al archivo hosts. das-setup deploy --check prueba la conexión desde cada nodo</translation>
-    </message>
-    <message>
-        <source>Check address, port and firewall. das-setup deploy --check tests the connection from each node</source>
-        <translation>Compruebe la dirección, el puerto y el firewall. das-setup deploy --check prueba la conexión desde cada nodo</translation>
-    </message>
-    <message>
-        <source>Check the NameNode&apos;s name and port. das-setup deploy --check tests the connection from each node</source>
-        <translation>Compruebe el nombre y el puerto del NameNode. das-setup deploy --check prueba la conexión desde cada nodo</translation>
-    </message>
-    <message>
-        <source>Read the SQL message in this line. Run das-setup test</source>
-        <translation>Lea el mensaje SQL de esta línea. Ejecute das-setup test</translation>
     </message>
     <message>
         <source>Another deployment has not finished (%1), so the nodes may still change.</source>
@@ -10313,10 +10101,6 @@
         <translation>Detenga su servidor y desmonte la carpeta en su host; después vuelva a desplegar</translation>
     </message>
     <message>
-        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Fetch it with `das-setup keys --from-nodes`, then deploy again</source>
-        <translation>%1 no recibió un cambio de la clave o del certificado y necesita el almacén de claves. Obténgalo con `das-setup keys --from-nodes` y vuelva a desplegar</translation>
-    </message>
-    <message>
         <source>gets its own ID</source>
         <translation>recibe su propio ID</translation>
     </message>
@@ -10393,24 +10177,12 @@
         <translation>Según %1, el clúster se desplegó con el usuario SSH %2</translation>
     </message>
     <message>
-        <source>It is not in the plan, because no other node confirms it.</source>
-        <translation>No está en el plan porque ningún otro nodo lo confirma.</translation>
-    </message>
-    <message>
-        <source>If that is your user, enter it as ssh/user</source>
-        <translation>Si es su usuario, introdúzcalo como ssh/user</translation>
-    </message>
-    <message>
         <source>These nodes could not confirm the plan: %1</source>
         <translation>Estos nodos no pudieron confirmar el plan: %1</translation>
     </message>
     <message>
         <source>The plan is the newest one that the other nodes have stored.</source>
         <translation>El plan es el más reciente que han guardado los demás nodos.</translation>
-    </message>
-    <message>
-        <source>Check their addresses, and run `das-setup diff` when they respond</source>
-        <translation>Compruebe sus direcciones y ejecute `das-setup diff` cuando respondan</translation>
     </message>
     <message>
         <source>The nodes have not all stored the same plan</source>
@@ -10467,10 +10239,6 @@
     <message>
         <source>Will the nodes start?</source>
         <translation>¿Arrancarán los nodos?</translation>
-    </message>
-    <message>
-        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or run `das-setup deploy --local` on each host.</source>
-        <translation>cluster/secureVault: un despliegue por SSH no admite Secure Vault, que pide la contraseña del keystore en cada host. Si los nodos tienen Secure Vault, cree paquetes o ejecute `das-setup deploy --local` en cada host.</translation>
     </message>
     <message>
         <source>Optional: list single messages</source>
@@ -10629,10 +10397,6 @@
         <translation>Elija el zip de WSO2 o una carpeta recién descomprimida. %1 se desplegó como nodo, así que sus copias recibirían la configuración de ese nodo</translation>
     </message>
     <message>
-        <source>DAS Setup does not turn Secure Vault on. Deploy without cluster/secureVault, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
-        <translation>DAS Setup no activa Secure Vault. Despliegue sin cluster/secureVault, ejecute ciphertool.sh de WSO2 en cada nodo y después importe el clúster</translation>
-    </message>
-    <message>
         <source>Secure Vault</source>
         <translation>Secure Vault</translation>
     </message>
@@ -10651,14 +10415,6 @@
     <message>
         <source>`das-setup databases` prints that SQL</source>
         <translation>`das-setup databases` muestra ese SQL</translation>
-    </message>
-    <message>
-        <source>%1 is a standalone server without an address; create a bundle, or deploy into its folder on its host</source>
-        <translation>%1 es un servidor independiente sin dirección; cree un paquete o despliegue en su carpeta desde su host</translation>
-    </message>
-    <message>
-        <source>A deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or deploy into the folder on each host.</source>
-        <translation>Un despliegue por SSH no admite Secure Vault, que pide la contraseña del keystore en cada host. Si los nodos tienen Secure Vault, cree paquetes o despliegue en la carpeta desde cada host.</translation>
     </message>
     <message>
         <source>Firewall administrator</source>
@@ -10737,50 +10493,6 @@
         <translation>Confían en el certificado e introducen la URL del receptor.</translation>
     </message>
     <message>
-        <source>Enter the keystore password on the Security page</source>
-        <translation>Introduzca la contraseña del keystore en la página Seguridad</translation>
-    </message>
-    <message>
-        <source>A keystore in the PKCS12 format cannot be read without its password; convert it on the Security page</source>
-        <translation>Un keystore en formato PKCS12 no se puede leer sin su contraseña; conviértalo en la página Seguridad</translation>
-    </message>
-    <message>
-        <source>Enter the password of %1 on the Databases page</source>
-        <translation>Introduzca la contraseña de %1 en la página Bases de datos</translation>
-    </message>
-    <message>
-        <source>Give the cluster its own key pair on the Security page</source>
-        <translation>Dé al clúster su propio par de claves en la página Seguridad</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
-        <translation>Con el keystore en el plan, haga clic en Renovar certificado en la página Seguridad</translation>
-    </message>
-    <message>
-        <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again</source>
-        <translation>Conserva su Secure Vault, que el plan no menciona. Vuelva a importar el clúster</translation>
-    </message>
-    <message>
-        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Copy it to this computer, then deploy again</source>
-        <translation>%1 no recibió un cambio de la clave o del certificado y necesita el keystore. Cópielo a este equipo y vuelva a desplegar</translation>
-    </message>
-    <message>
-        <source>Download or choose its jar on the Review page</source>
-        <translation>Descargue o elija su jar en la página Revisión</translation>
-    </message>
-    <message>
-        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them.</source>
-        <translation>El plan reemplaza los registros locales por el compartido. Un servidor que se haya ejecutado sin el registro compartido eliminará entonces sus paneles y su configuración, y deshacer no los restaura.</translation>
-    </message>
-    <message>
-        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect.</source>
-        <translation>Los nodos perderían su clave y recibirían otra. Los publicadores que solo confían en el certificado actual ya no podrían conectarse.</translation>
-    </message>
-    <message>
-        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers</source>
-        <translation>%1 no se reinició porque %2 debe relevarlo mientras tanto y no consta que esté en ejecución. Inicie primero ese nodo, o detenga e inicie todos los servidores</translation>
-    </message>
-    <message>
         <source>%1: a deployment would write &quot;%2&quot;</source>
         <translation>%1: un despliegue escribiría &quot;%2&quot;</translation>
     </message>
@@ -10789,28 +10501,8 @@
         <translation>%1: un despliegue cambiaría &quot;%2&quot; por &quot;%3&quot;</translation>
     </message>
     <message>
-        <source>DAS Setup does not turn Secure Vault on. Deploy without it, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
-        <translation>DAS Setup no activa Secure Vault. Despliegue sin él, ejecute ciphertool.sh de WSO2 en cada nodo y después importe el clúster</translation>
-    </message>
-    <message>
-        <source>Download %1</source>
-        <translation>Descargue %1</translation>
-    </message>
-    <message>
-        <source>Download them</source>
-        <translation>Descárguelos</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
-        <translation>Con el keystore en el plan, haga clic en Convertir a JKS en la página Seguridad</translation>
-    </message>
-    <message>
         <source>Generate a password</source>
         <translation>Generar una contraseña</translation>
-    </message>
-    <message>
-        <source>Anyone can sign in to the management console, unless you supply another password with every deployment.</source>
-        <translation>Cualquiera puede iniciar sesión en la consola de administración, salvo que usted proporcione otra contraseña en cada despliegue.</translation>
     </message>
     <message>
         <source>Enter their IP addresses under Host names</source>
@@ -11078,70 +10770,6 @@
         <translation>No se puede iniciar sesión</translation>
     </message>
     <message>
-        <source>Click Review and deploy on a page with settings, which compares the nodes&apos; files with the plan</source>
-        <translation>Haga clic en Revisar y desplegar en una página de ajustes para comparar los archivos de los nodos con el plan</translation>
-    </message>
-    <message>
-        <source>Deploy the cluster again. Its review names any line that you must add yourself</source>
-        <translation>Despliegue el clúster de nuevo. La revisión indica las líneas que debe añadir usted</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Databases page, which names the cause</source>
-        <translation>Pruebe la conexión en la página Bases de datos, que indica la causa</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Databases page. If it passes after a switchover of the database, restart the server</source>
-        <translation>Pruebe la conexión en la página Bases de datos. Si funciona tras una conmutación de la base de datos, reinicie el servidor</translation>
-    </message>
-    <message>
-        <source>Create the database on the Databases page</source>
-        <translation>Cree la base de datos en la página Bases de datos</translation>
-    </message>
-    <message>
-        <source>Drop the database, then create it on the Databases page, which adds the keys</source>
-        <translation>Elimine la base de datos y créela en la página Bases de datos, que añade las claves</translation>
-    </message>
-    <message>
-        <source>Check names, ports and firewalls. Check hosts on the Nodes page tests the connection from each node</source>
-        <translation>Revise los nombres, los puertos y los cortafuegos. Comprobar hosts, en la página Nodos, prueba la conexión desde cada nodo</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Synchronizer page, which checks the user&apos;s permissions</source>
-        <translation>Pruebe la conexión en la página Sincronizador, que comprueba los permisos del usuario</translation>
-    </message>
-    <message>
-        <source>Free the node&apos;s cluster port, deploy again, and restart the node</source>
-        <translation>Libere el puerto de clúster del nodo, despliegue de nuevo y reinicie el nodo</translation>
-    </message>
-    <message>
-        <source>Open the cluster port in both directions, and deploy again. If the parts do not merge, restart the smaller one</source>
-        <translation>Abra el puerto de clúster en ambos sentidos y despliegue de nuevo. Si las partes no se unen, reinicie la menor</translation>
-    </message>
-    <message>
-        <source>Restart the server</source>
-        <translation>Reinicie el servidor</translation>
-    </message>
-    <message>
-        <source>Start the node, or check where log4j.properties sends the log</source>
-        <translation>Inicie el nodo, o compruebe adónde envía el registro log4j.properties</translation>
-    </message>
-    <message>
-        <source>Renew or replace the certificate on the Security page, then deploy</source>
-        <translation>Renueve o sustituya el certificado en la página Seguridad y despliegue</translation>
-    </message>
-    <message>
-        <source>Copy the keystore to this computer</source>
-        <translation>Copie el almacén de claves a este equipo</translation>
-    </message>
-    <message>
-        <source>Check their addresses, and review the cluster when they respond</source>
-        <translation>Compruebe sus direcciones y revise el clúster cuando respondan</translation>
-    </message>
-    <message>
-        <source>Enter the days to keep events on the Event store page</source>
-        <translation>Introduzca los días que se conservan los eventos en la página Almacén de eventos</translation>
-    </message>
-    <message>
         <source>Use this jump host</source>
         <translation>Usar este host de salto</translation>
     </message>
@@ -11152,10 +10780,6 @@
     <message>
         <source>Give the cluster its own key pair</source>
         <translation>Dar al clúster su propio par de claves</translation>
-    </message>
-    <message>
-        <source>Choose the whole installation folder</source>
-        <translation>Elija la carpeta de instalación completa</translation>
     </message>
     <message>
         <source>Nothing is left to do. The test found all of them.</source>
@@ -11255,10 +10879,6 @@
     <message>
         <source>Searches can miss the events %1</source>
         <translation>Las búsquedas pueden omitir los eventos %1</translation>
-    </message>
-    <message>
-        <source>When all indexers run, index them again: das-setup reindex</source>
-        <translation>Cuando todos los indexadores estén en ejecución, vuelva a indexarlos: das-setup reindex</translation>
     </message>
     <message>
         <source>This happened while the server stopped. %1</source>
@@ -11420,14 +11040,6 @@
         <translation>Las búsquedas pueden omitir los eventos %1. %2.</translation>
     </message>
     <message>
-        <source>To index them later, run: das-setup reindex</source>
-        <translation>Para indexarlos más tarde, ejecute: das-setup reindex</translation>
-    </message>
-    <message>
-        <source>To index them later, click Index again on the Cluster page.</source>
-        <translation>Para indexarlos más tarde, haga clic en Volver a indexar en la página Clúster.</translation>
-    </message>
-    <message>
         <source>At the end, the events that searches could miss are indexed again.</source>
         <translation>Al final se vuelven a indexar los eventos que las búsquedas podrían omitir.</translation>
     </message>
@@ -11476,10 +11088,6 @@
         <translation>Tablas</translation>
     </message>
     <message>
-        <source>When all indexers run, click Index again on the Cluster page</source>
-        <translation>Cuando todos los indexadores estén en ejecución, haga clic en Volver a indexar en la página Clúster</translation>
-    </message>
-    <message>
         <source>A datasource could not be loaded</source>
         <translation>No se pudo cargar una fuente de datos</translation>
     </message>
@@ -11490,10 +11098,6 @@
     <message>
         <source>Another running server holds the index, so new events are not indexed</source>
         <translation>Otro servidor en ejecución retiene el índice, por lo que los eventos nuevos no se indexan</translation>
-    </message>
-    <message>
-        <source>Check that all indexers run, then index those events again: das-setup reindex</source>
-        <translation>Compruebe que todos los indexadores están en ejecución y vuelva a indexar esos eventos: das-setup reindex</translation>
     </message>
     <message>
         <source>Check that the event store runs, and read the cause below this line</source>
@@ -11704,14 +11308,6 @@
         <translation>Ajustes del pool</translation>
     </message>
     <message>
-        <source>To download %1 (%2), add --fetch-jars when you deploy or create bundles</source>
-        <translation>Para descargar %1 (%2), añada --fetch-jars al desplegar o al crear los paquetes de nodo</translation>
-    </message>
-    <message>
-        <source>To download them, add --fetch-jars when you deploy or create bundles</source>
-        <translation>Para descargarlas, añada --fetch-jars al desplegar o al crear los paquetes de nodo</translation>
-    </message>
-    <message>
         <source>They would be written into the nodes&apos; files and into the certificate.</source>
         <translation>Se escribirían en los archivos de los nodos y en el certificado.</translation>
     </message>
@@ -11772,10 +11368,6 @@
         <translation>En %1, un nombre polaco o chino puede detener todas las estadísticas, y los nombres que solo difieren en mayúsculas se sobrescriben los recuentos</translation>
     </message>
     <message>
-        <source>Convert its tables with the SQL statements that das-setup test --json prints as “conversion”. The troubleshooting guide explains the steps</source>
-        <translation>Convierta sus tablas con las sentencias SQL que muestra das-setup test --json como «conversion». La guía de solución de problemas explica los pasos</translation>
-    </message>
-    <message>
         <source>The JDBC driver may replace Polish or Chinese letters with question marks in %1</source>
         <translation>El controlador JDBC puede sustituir letras polacas o chinas por signos de interrogación en %1</translation>
     </message>
@@ -11792,16 +11384,8 @@
         <translation>Una tabla de resumen no puede almacenar las letras de un nombre, por lo que cada ejecución de su script falla</translation>
     </message>
     <message>
-        <source>Convert the table to the character set binary. For API Manager&apos;s statistics, das-setup test gives the statements</source>
-        <translation>Convierta la tabla al juego de caracteres binary. Para las estadísticas de API Manager, das-setup test da las sentencias</translation>
-    </message>
-    <message>
         <source>Drop the database and create it with CHARACTER SET binary. Its tables appear after some minutes</source>
         <translation>Elimine la base de datos y créela con CHARACTER SET binary. Sus tablas aparecen al cabo de unos minutos</translation>
-    </message>
-    <message>
-        <source>Grant that user read, write and create on the namespace default, then restart the server. das-setup test prints the grant</source>
-        <translation>Conceda a ese usuario lectura, escritura y creación en el espacio de nombres default y reinicie el servidor. das-setup test muestra la concesión</translation>
     </message>
     <message>
         <source>HBase has access control, and refuses the server&apos;s user</source>
@@ -11830,10 +11414,6 @@
     <message>
         <source>For the same reason</source>
         <translation>Por el mismo motivo</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Event store page, which names the grant. Then restart the server</source>
-        <translation>Pruebe la conexión en la página Almacén de eventos, que indica la concesión. Después reinicie el servidor</translation>
     </message>
     <message>
         <source>Start that DataNode. Then restart HBase&apos;s region servers, which can keep refusing events, and its master if that has stopped</source>
@@ -11912,14 +11492,6 @@
         <translation>Los nodos tendrán valores distintos para %1 (%2).</translation>
     </message>
     <message>
-        <source>To give all nodes the same password, deploy once with the current one in --secrets FILE.</source>
-        <translation>Para dar la misma contraseña a todos los nodos, despliegue una vez con la actual en --secrets FILE.</translation>
-    </message>
-    <message>
-        <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page.</source>
-        <translation>Para dar la misma contraseña a todos los nodos, introduzca la actual y despliegue. Introduzca la del administrador en la página Seguridad, y cualquier otra con «Cambiar contraseña» en la página Revisión.</translation>
-    </message>
-    <message>
         <source>DAS Setup passes only known characters to ssh and sudo.</source>
         <translation>DAS Setup solo pasa caracteres conocidos a ssh y sudo.</translation>
     </message>
@@ -11942,14 +11514,6 @@
     <message>
         <source>USER@HOST of a node, the installation folders of all nodes or unpacked copies of their configuration, or their parent folder</source>
         <translation>USER@HOST de un nodo, las carpetas de instalación de todos los nodos o copias descomprimidas de su configuración, o su carpeta superior</translation>
-    </message>
-    <message>
-        <source>The files of the imported node %1 are not on this computer. Use SSH, or enter an unpacked copy of its configuration as its &quot;localFolder&quot;</source>
-        <translation>Los archivos del nodo importado %1 no están en este equipo. Use SSH o introduzca una copia descomprimida de su configuración como su &quot;localFolder&quot;</translation>
-    </message>
-    <message>
-        <source>The files of the imported node %1 are not on this computer. Deploy over SSH, or choose an unpacked copy of its configuration under &quot;Into DAS_HOME folders&quot;</source>
-        <translation>Los archivos del nodo importado %1 no están en este equipo. Despliegue por SSH o elija una copia descomprimida de su configuración en «En carpetas DAS_HOME»</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or import a copy of the configuration of %2</source>
@@ -11980,28 +11544,12 @@
         <translation>Solo se comprobaron los valores del plan, y no los archivos de %1</translation>
     </message>
     <message>
-        <source>Compare the plan with the nodes: `das-setup diff`</source>
-        <translation>Compare el plan con los nodos: `das-setup diff`</translation>
-    </message>
-    <message>
-        <source>Compare the plan with the nodes on the Review page</source>
-        <translation>Compare el plan con los nodos en la página Revisión</translation>
-    </message>
-    <message>
         <source>Use the original pack. To change installed nodes, import them</source>
         <translation>Use la distribución original. Para cambiar nodos instalados, impórtelos</translation>
     </message>
     <message>
         <source>Compared with copies of the nodes&apos; configuration. The nodes were not asked.</source>
         <translation>Comparado con copias de la configuración de los nodos. No se consultaron los nodos.</translation>
-    </message>
-    <message>
-        <source>This is only a copy of the configuration of %1. Create bundles, deploy over SSH, or enter its installation folder as its &quot;localFolder&quot;</source>
-        <translation>Esto es solo una copia de la configuración de %1. Cree paquetes o despliegue por SSH. O indique su carpeta de instalación como &quot;localFolder&quot;</translation>
-    </message>
-    <message>
-        <source>This is only a copy of the configuration of %1. Create bundles, or deploy over SSH</source>
-        <translation>Esto es solo una copia de la configuración de %1. Cree paquetes o despliegue por SSH</translation>
     </message>
     <message>
         <source>The bundle of an imported node changes its present installation. To install a node anew, remove &quot;importedFrom&quot;, &quot;imported&quot; and &quot;localFolder&quot; from its entry, and name another node in &quot;like&quot;.</source>
@@ -12324,14 +11872,6 @@
         <translation>Despliegue el plan. Si los nodos ya lo tienen, quite cualquier otro -Duser.timezone del entorno y del comando de inicio de los servidores. Después detenga todos los servidores y vuelva a iniciarlos</translation>
     </message>
     <message>
-        <source>Set cluster/timeZone in the plan, or give all hosts one time zone</source>
-        <translation>Establezca cluster/timeZone en el plan o asigne la misma zona horaria a todos los hosts</translation>
-    </message>
-    <message>
-        <source>Enter a time zone on the Nodes page, or give all hosts one time zone</source>
-        <translation>Introduzca una zona horaria en la página Nodos o asigne la misma zona horaria a todos los hosts</translation>
-    </message>
-    <message>
         <source>The time zone is %1 on %2, but %3 on %4</source>
         <translation>La zona horaria es %1 en %2, pero %3 en %4</translation>
     </message>
@@ -12494,14 +12034,6 @@
         <translation>Se necesita el keystore del clúster, pero no está en este equipo. Pida el archivo y su contraseña a quien lo haya creado, y cópielo en %1. Con acceso por SSH, `das-setup keys --from-nodes` obtiene ambos</translation>
     </message>
     <message>
-        <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1</source>
-        <translation>Se necesita el keystore del clúster, pero no está en este equipo. Pida el archivo y su contraseña a quien lo haya creado, y cópielo en %1</translation>
-    </message>
-    <message>
-        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
-        <translation>Renuévelo con la misma clave: con el keystore en el plan, ejecute `das-setup keys --renew` y despliegue</translation>
-    </message>
-    <message>
         <source>The folders %1 and %2 can still have passwords of Secure Vault in plain text. Delete both, and any earlier bundles. The earlier deployments can then no longer be undone</source>
         <translation>Las carpetas %1 y %2 aún pueden contener contraseñas de Secure Vault en texto plano. Elimine ambas, junto con los paquetes anteriores. Después ya no se podrán deshacer los despliegues anteriores</translation>
     </message>
@@ -12552,14 +12084,6 @@
     <message>
         <source>These nodes have no backup of the last deployment: %1. The undo therefore takes back all deployments, and restores the original files. To take back less, deploy an earlier plan instead.</source>
         <translation>Estos nodos no tienen copia de seguridad del último despliegue: %1. Por eso se deshacen todos los despliegues y se restauran los archivos originales. Para deshacer menos, despliegue en su lugar un plan anterior.</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster. To save the key first, run `das-setup keys --from-nodes`.</source>
-        <translation>Esto deshace el primer despliegue de al menos un nodo. Ese nodo pierde los ajustes, las contraseñas y la clave que escribió DAS Setup. Si se configuró a partir de la distribución del producto, abandona el clúster. Para guardar antes la clave, ejecute `das-setup keys --from-nodes`.</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster.</source>
-        <translation>Esto deshace el primer despliegue de al menos un nodo. Ese nodo pierde los ajustes, las contraseñas y la clave que escribió DAS Setup. Si se configuró a partir de la distribución del producto, abandona el clúster.</translation>
     </message>
     <message>
         <source>Undo the first deployment of these nodes?</source>
@@ -12898,14 +12422,6 @@
         <translation>Deshecho: %1</translation>
     </message>
     <message>
-        <source>Use a supported pattern</source>
-        <translation>Use un patrón admitido</translation>
-    </message>
-    <message>
-        <source>On the Nodes page, let each new node take the settings of a running node</source>
-        <translation>En la página Nodos, haga que cada nodo nuevo tome la configuración de un nodo en ejecución</translation>
-    </message>
-    <message>
         <source>%1 is not a NameNode: %2</source>
         <translation>%1 no es un NameNode: %2</translation>
     </message>
@@ -12972,6 +12488,290 @@
     <message>
         <source>Prints a log to the standard error output</source>
         <translation>Imprime un registro en la salida de error estándar</translation>
+    </message>
+    <message>
+        <source>a plan cannot contain a password; remove it, and enter it in the window, or use --secrets FILE or the environment</source>
+        <translation>un plan no puede contener una contraseña; quítela e introdúzcala en la ventana, o use --secrets FILE o el entorno</translation>
+    </message>
+    <message>
+        <source>Enter a datasource; the Review page and `das-setup diff` show where</source>
+        <translation>Introduzca una fuente de datos; la página Revisión y `das-setup diff` muestran dónde</translation>
+    </message>
+    <message>
+        <source>Add the mount; the Review page and `das-setup diff` show it</source>
+        <translation>Agregue el montaje; la página Revisión y `das-setup diff` lo muestran</translation>
+    </message>
+    <message>
+        <source>List the tables in purge-include-tables, or enter the days to keep events on the Event store page (eventStore.keepDays in the plan file)</source>
+        <translation>Enumere las tablas en purge-include-tables o introduzca los días que se conservan los eventos en la página Almacén de eventos (eventStore.keepDays en el archivo del plan)</translation>
+    </message>
+    <message>
+        <source>Enter the days to keep events on the Event store page (eventStore.keepDays in the plan file). That purges only the tables of raw events</source>
+        <translation>Introduzca los días que se conservan los eventos en la página Almacén de eventos (eventStore.keepDays en el archivo del plan). Así solo se purgan las tablas de eventos sin procesar</translation>
+    </message>
+    <message>
+        <source>Choose the whole installation folder. To import only some configuration files, name the product: das-setup import --product ID</source>
+        <translation>Elija la carpeta de instalación completa. Para importar solo algunos archivos de configuración, indique el producto: das-setup import --product ID</translation>
+    </message>
+    <message>
+        <source>Review the change: open the Review page, or run `das-setup diff`</source>
+        <translation>Revise el cambio: abra la página Revisión, o ejecute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because only the nodes have named it. Use it only if you trust that host (ssh/jumpHost in the plan file).</source>
+        <translation>No está en el plan, porque solo los nodos lo han indicado. Úselo solo si confía en ese host (ssh/jumpHost en el archivo del plan).</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because no other node confirms it. Use it only if that is your user (ssh/user in the plan file).</source>
+        <translation>No está en el plan porque ningún otro nodo lo confirma. Úselo solo si ese es su usuario (ssh/user en el archivo del plan).</translation>
+    </message>
+    <message>
+        <source>Check their addresses. When they respond, open the Review page, or run `das-setup diff`</source>
+        <translation>Compruebe sus direcciones. Cuando respondan, abra la página Revisión, o ejecute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Review the differences: open the Review page, or run `das-setup diff`</source>
+        <translation>Revise las diferencias: abra la página Revisión, o ejecute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar to the plan, or download it on the Review page or with --fetch-jars</source>
+        <translation>Agregue al plan el jar del controlador o descárguelo en la página Revisión o con --fetch-jars</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or deploy into its folder on its host (`das-setup deploy --local`)</source>
+        <translation>%1 es un servidor independiente sin dirección; cree un paquete o despliegue en su carpeta desde su host (`das-setup deploy --local`)</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or deploy into the folder on each host (`das-setup deploy --local`).</source>
+        <translation>Un despliegue por SSH no admite Secure Vault, que pide la contraseña del keystore en cada host. Si los nodos tienen Secure Vault, cree paquetes o despliegue en la carpeta desde cada host (`das-setup deploy --local`).</translation>
+    </message>
+    <message>
+        <source>To index them later, click Index again on the Cluster page, or run `das-setup reindex`.</source>
+        <translation>Para indexarlos más tarde, haga clic en Volver a indexar en la página Clúster, o ejecute `das-setup reindex`.</translation>
+    </message>
+    <message>
+        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers (`das-setup stop`, `das-setup start`)</source>
+        <translation>%1 no se reinició porque %2 debe relevarlo mientras tanto y no consta que esté en ejecución. Inicie primero ese nodo, o detenga e inicie todos los servidores (`das-setup stop`, `das-setup start`)</translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, and compare the members (on the Review page, or with `das-setup diff`). If the parts do not merge, restart the smaller one</source>
+        <translation>Abra el puerto de clúster en ambos sentidos y compare los miembros (en la página Revisión o con `das-setup diff`). Si las partes no se unen, reinicie la más pequeña</translation>
+    </message>
+    <message>
+        <source>Compare the node&apos;s files with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Compare los archivos del nodo con el plan: abra la página Revisión, o ejecute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>When all indexers run, click Index again on the Cluster page, or run `das-setup reindex`</source>
+        <translation>Cuando todos los indexadores estén en ejecución, haga clic en Volver a indexar en la página Clúster, o ejecute `das-setup reindex`</translation>
+    </message>
+    <message>
+        <source>Free port %1, compare axis2.xml with the plan (on the Review page, or with `das-setup diff`), then restart the node</source>
+        <translation>Libere el puerto %1, compare axis2.xml con el plan (en la página Revisión o con `das-setup diff`) y reinicie el nodo</translation>
+    </message>
+    <message>
+        <source>Compare domain, addresses and members (on the Review page, or with `das-setup diff`). Open the cluster port in both directions</source>
+        <translation>Compare el dominio, las direcciones y los miembros (en la página Revisión o con `das-setup diff`). Abra el puerto de clúster en ambos sentidos</translation>
+    </message>
+    <message>
+        <source>Compare event-processor.xml with the plan (on the Review page, or with `das-setup diff`), and find errors above this line</source>
+        <translation>Compare event-processor.xml con el plan (en la página Revisión o con `das-setup diff`) y busque errores antes de esta línea</translation>
+    </message>
+    <message>
+        <source>Set AutoCommit to false on this node: deploy the plan again</source>
+        <translation>Establezca AutoCommit en false en este nodo: vuelva a desplegar el plan</translation>
+    </message>
+    <message>
+        <source>Start the node, or check where log4j.properties sends the log. On the command line, choose its log with --logs %1=FILE</source>
+        <translation>Inicie el nodo, o compruebe adónde envía el registro log4j.properties. En la línea de comandos, elija su log con --logs %1=FILE</translation>
+    </message>
+    <message>
+        <source>Restart the server (`das-setup start`)</source>
+        <translation>Reinicie el servidor (`das-setup start`)</translation>
+    </message>
+    <message>
+        <source>Enter a time zone on the Nodes page (cluster/timeZone in the plan file), or give all hosts one time zone</source>
+        <translation>Introduzca una zona horaria en la página Nodos (cluster/timeZone en el archivo del plan) o asigne la misma zona horaria a todos los hosts</translation>
+    </message>
+    <message>
+        <source>This is only a copy of the configuration of %1. Create bundles, deploy over SSH, or choose its installation folder under &quot;Into DAS_HOME folders&quot; (&quot;localFolder&quot; in the plan file)</source>
+        <translation>Esto es solo una copia de la configuración de %1. Cree paquetes, despliegue por SSH o elija su carpeta de instalación en «En carpetas DAS_HOME» (&quot;localFolder&quot; en el archivo del plan)</translation>
+    </message>
+    <message>
+        <source>The files of the imported node %1 are not on this computer. Deploy over SSH, or choose an unpacked copy of its configuration under &quot;Into DAS_HOME folders&quot; (&quot;localFolder&quot; in the plan file)</source>
+        <translation>Los archivos del nodo importado %1 no están en este equipo. Despliegue por SSH o elija una copia descomprimida de su configuración en «En carpetas DAS_HOME» (&quot;localFolder&quot; en el archivo del plan)</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Enter the keystore password on the Security page, or use --secrets FILE</source>
+        <translation>Falta %1. Introduzca la contraseña del keystore en la página Seguridad o use --secrets FILE</translation>
+    </message>
+    <message>
+        <source>A keystore in the PKCS12 format cannot be read without its password; convert it on the Security page, or run `das-setup keys`</source>
+        <translation>Un keystore en formato PKCS12 no se puede leer sin su contraseña; conviértalo en la página Seguridad, o ejecute `das-setup keys`</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Enter this password in the window, or use --secrets FILE</source>
+        <translation>Falta %1. Introduzca esta contraseña en la ventana o use --secrets FILE</translation>
+    </message>
+    <message>
+        <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page. On the command line, use --secrets FILE.</source>
+        <translation>Para dar la misma contraseña a todos los nodos, introduzca la actual y despliegue. Introduzca la del administrador en la página Seguridad, y cualquier otra con «Cambiar contraseña» en la página Revisión. En la línea de comandos, use --secrets FILE.</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not turn Secure Vault on. Deploy without it (cluster/secureVault in the plan file), run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
+        <translation>DAS Setup no activa Secure Vault. Despliegue sin él (cluster/secureVault en el archivo del plan), ejecute ciphertool.sh de WSO2 en cada nodo y después importe el clúster</translation>
+    </message>
+    <message>
+        <source>Renew it with the same key: with the keystore in the plan, click Renew certificate on the Security page, or run `das-setup keys --renew`. Then deploy</source>
+        <translation>Renuévelo con la misma clave: con el keystore en el plan, haga clic en Renovar certificado en la página Seguridad, o ejecute `das-setup keys --renew`. Después despliegue</translation>
+    </message>
+    <message>
+        <source>Give the cluster its own key pair on the Security page, or run `das-setup keys`</source>
+        <translation>Dé al clúster su propio par de claves en la página Seguridad, o ejecute `das-setup keys`</translation>
+    </message>
+    <message>
+        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. To keep them, remove registry/mount from the plan file.</source>
+        <translation>El plan reemplaza los registros locales por el compartido. Un servidor que se haya ejecutado sin el registro compartido eliminará entonces sus paneles y su configuración, y deshacer no los restaura. Para conservarlos, quite registry/mount del archivo del plan.</translation>
+    </message>
+    <message>
+        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the key first, copy the keystore from a node, or run `das-setup keys --from-nodes`.</source>
+        <translation>Los nodos perderían su clave y recibirían otra. Los publicadores que solo confían en el certificado actual ya no podrían conectarse. Para guardar antes la clave, copie el keystore desde un nodo, o ejecute `das-setup keys --from-nodes`.</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster. To save the key first, copy the keystore from a node, or run `das-setup keys --from-nodes`.</source>
+        <translation>Esto deshace el primer despliegue de al menos un nodo. Ese nodo pierde los ajustes, las contraseñas y la clave que escribió DAS Setup. Si se configuró a partir de la distribución del producto, abandona el clúster. Para guardar antes la clave, copie el keystore desde un nodo, o ejecute `das-setup keys --from-nodes`.</translation>
+    </message>
+    <message>
+        <source>Use a supported pattern (%1)</source>
+        <translation>Use un patrón admitido (%1)</translation>
+    </message>
+    <message>
+        <source>To download %1 (%2), click Download on the Review page, or add --fetch-jars when you deploy or create bundles</source>
+        <translation>Para descargar %1 (%2), haga clic en Descargar en la página Revisión o añada --fetch-jars al desplegar o al crear los paquetes de nodo</translation>
+    </message>
+    <message>
+        <source>To download them, click Download on the Review page, or add --fetch-jars when you deploy or create bundles</source>
+        <translation>Para descargarlas, haga clic en Descargar en la página Revisión o añada --fetch-jars al desplegar o al crear los paquetes de nodo</translation>
+    </message>
+    <message>
+        <source>Copy the keystore to this computer, or run `das-setup keys --from-nodes`</source>
+        <translation>Copie el almacén de claves a este equipo, o ejecute `das-setup keys --from-nodes`</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Convert to JKS on the Security page, or run `das-setup keys`</source>
+        <translation>Con el keystore en el plan, haga clic en Convertir a JKS en la página Seguridad, o ejecute `das-setup keys`</translation>
+    </message>
+    <message>
+        <source>Compare the plan with the nodes on the Review page, or run `das-setup diff`</source>
+        <translation>Compare el plan con los nodos en la página Revisión, o ejecute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>On the Nodes page, let each new node take the settings of a running node (&quot;like&quot; in the plan file)</source>
+        <translation>En la página Nodos, haga que cada nodo nuevo tome la configuración de un nodo en ejecución (&quot;like&quot; en el archivo del plan)</translation>
+    </message>
+    <message>
+        <source>Anyone can sign in to the management console, unless you supply another password with every deployment. In the plan file, set security/ownAdminLogin, so that a password is generated.</source>
+        <translation>Cualquiera puede iniciar sesión en la consola de administración, salvo que usted proporcione otra contraseña en cada despliegue. En el archivo del plan, establezca security/ownAdminLogin para que se genere una contraseña.</translation>
+    </message>
+    <message>
+        <source>Keys in the plan file: %1</source>
+        <translation>Claves en el archivo del plan: %1</translation>
+    </message>
+    <message>
+        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Copy it to this computer, or run `das-setup keys --from-nodes`. Then deploy again</source>
+        <translation>%1 no recibió un cambio de la clave o del certificado y necesita el keystore. Cópielo a este equipo, o ejecute `das-setup keys --from-nodes`. Después vuelva a desplegar</translation>
+    </message>
+    <message>
+        <source>Convert its tables as the troubleshooting guide explains. The command das-setup test --json prints the SQL statements as “conversion”</source>
+        <translation>Convierta sus tablas como explica la guía de solución de problemas. El comando das-setup test --json muestra las sentencias SQL como «conversion»</translation>
+    </message>
+    <message>
+        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>Agregue los nombres de todos los hosts de HBase y ZooKeeper al DNS o al archivo hosts. Comprobar hosts, en la página Nodos, o `das-setup deploy --check` prueba la conexión desde cada nodo</translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>Compruebe la dirección, el puerto y el firewall. Comprobar hosts, en la página Nodos, o `das-setup deploy --check` prueba la conexión desde cada nodo</translation>
+    </message>
+    <message>
+        <source>Check that all indexers run, then index those events again: click Index again on the Cluster page, or run `das-setup reindex`</source>
+        <translation>Compruebe que todos los indexadores están en ejecución y vuelva a indexar esos eventos: haga clic en Volver a indexar en la página Clúster, o ejecute `das-setup reindex`</translation>
+    </message>
+    <message>
+        <source>Check the NameNode&apos;s name and port. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>Compruebe el nombre y el puerto del NameNode. Comprobar hosts, en la página Nodos, o `das-setup deploy --check` prueba la conexión desde cada nodo</translation>
+    </message>
+    <message>
+        <source>Check the user&apos;s permission to commit: test the connection on the Synchronizer page, or run `das-setup test`</source>
+        <translation>Compruebe el permiso del usuario para hacer commit: pruebe la conexión en la página Sincronizador, o ejecute `das-setup test`</translation>
+    </message>
+    <message>
+        <source>Compare DeploymentSynchronizer in carbon.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Compare DeploymentSynchronizer de carbon.xml con el plan: abra la página Revisión, o ejecute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare analytics-config.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Compare analytics-config.xml con el plan: abra la página Revisión, o ejecute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare it with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Compárelo con el plan: abra la página Revisión, o ejecute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare registry.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Compare registry.xml con el plan: abra la página Revisión, o ejecute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Convert the table to the character set binary. For API Manager&apos;s statistics, test the connection (on the Databases page, or with `das-setup test`), which explains how</source>
+        <translation>Convierta la tabla al juego de caracteres binary. Para las estadísticas de API Manager, pruebe la conexión (en la página Bases de datos o con `das-setup test`); la prueba explica cómo</translation>
+    </message>
+    <message>
+        <source>Create the database on the Databases page, or run `das-setup databases`</source>
+        <translation>Cree la base de datos en la página Bases de datos, o ejecute `das-setup databases`</translation>
+    </message>
+    <message>
+        <source>Deploy the plan again</source>
+        <translation>Vuelva a desplegar el plan</translation>
+    </message>
+    <message>
+        <source>Deploy the plan again. For an imported cluster, the Review page and `das-setup diff` name the line to add to spark-defaults.conf</source>
+        <translation>Vuelva a desplegar el plan. En un clúster importado, la página Revisión y `das-setup diff` indican la línea que debe agregar a spark-defaults.conf</translation>
+    </message>
+    <message>
+        <source>Drop the database, then create it on the Databases page, or run `das-setup databases --create --tables`. That adds the keys</source>
+        <translation>Elimine la base de datos y créela en la página Bases de datos, o ejecute `das-setup databases --create --tables`. Así se agregan las claves</translation>
+    </message>
+    <message>
+        <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Busque errores de fuentes de datos antes de esta línea. Compare stats-datasources.xml con el plan: abra la página Revisión, o ejecute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Grant that user read, write and create on the namespace default, then restart the server. The connection test (on the Event store page, or with `das-setup test`) names the grant</source>
+        <translation>Conceda a ese usuario lectura, escritura y creación en el espacio de nombres default y reinicie el servidor. La prueba de conexión (en la página Almacén de eventos o con `das-setup test`) indica la concesión</translation>
+    </message>
+    <message>
+        <source>Read the SQL message in this line. Test the connection (on the Databases page, or with `das-setup test`)</source>
+        <translation>Lea el mensaje SQL de esta línea. Pruebe la conexión (en la página Bases de datos o con `das-setup test`)</translation>
+    </message>
+    <message>
+        <source>Set localMemberHost to the node&apos;s address: deploy the plan again</source>
+        <translation>Indique en localMemberHost la dirección del nodo: vuelva a desplegar el plan</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`), which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
+        <translation>Pruebe la conexión (en la página Bases de datos o con `das-setup test`), lo que comprueba los privilegios y los ajustes del servidor. Si pasa tras una conmutación de la base de datos, reinicie el servidor, cuyo pool aún usa el primario anterior. Si no, compare rdbms-config.xml con el archivo original</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`), which names the setting that is needed</source>
+        <translation>Pruebe la conexión (en la página Bases de datos o con `das-setup test`), lo que indica el ajuste necesario</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`), which names the tables and the statement that corrects them</source>
+        <translation>Pruebe la conexión (en la página Bases de datos o con `das-setup test`), lo que indica las tablas y la sentencia que las corrige</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`). Compare the datasource with cipher-text.properties</source>
+        <translation>Pruebe la conexión (en la página Bases de datos o con `das-setup test`). Compare la fuente de datos con cipher-text.properties</translation>
     </message>
 </context>
 <context>

@@ -492,10 +492,6 @@
         <translation>O elemento não existe ou está escrito incorretamente.</translation>
     </message>
     <message>
-        <source>Enter a datasource; `das-setup diff` shows where</source>
-        <translation>Informe um datasource; `das-setup diff` mostra onde</translation>
-    </message>
-    <message>
         <source>%1 keeps %2 in its own database</source>
         <translation>%1 mantém %2 no seu próprio banco de dados</translation>
     </message>
@@ -666,10 +662,6 @@
     <message>
         <source>It does not share that part of the registry.</source>
         <translation>Ele não compartilha essa parte do registro.</translation>
-    </message>
-    <message>
-        <source>Add the mount; `das-setup diff` shows it</source>
-        <translation>Adicione a montagem; `das-setup diff` mostra qual</translation>
     </message>
     <message>
         <source>%1: the mount of %2 has no database</source>
@@ -846,10 +838,6 @@
     <message>
         <source>duplicate key</source>
         <translation>chave duplicada</translation>
-    </message>
-    <message>
-        <source>a plan cannot contain a password; use --secrets FILE or the environment</source>
-        <translation>um plano não pode conter senha; use --secrets FILE ou o ambiente</translation>
     </message>
     <message>
         <source>a cluster can have at most %1 nodes</source>
@@ -2052,16 +2040,8 @@
         <translation>O DAS Setup não oferece suporte a este produto.</translation>
     </message>
     <message>
-        <source>%1 does not support the pattern %2</source>
-        <translation>%1 não oferece suporte ao modelo %2</translation>
-    </message>
-    <message>
         <source>Its guides describe other patterns.</source>
         <translation>Os guias dele descrevem outros modelos.</translation>
-    </message>
-    <message>
-        <source>Switch to %1</source>
-        <translation>Mudar para %1</translation>
     </message>
     <message>
         <source>The product pack is missing</source>
@@ -3028,10 +3008,6 @@
         <translation>Falta um banco de dados</translation>
     </message>
     <message>
-        <source>Create it: das-setup databases</source>
-        <translation>Crie-o: das-setup databases</translation>
-    </message>
-    <message>
         <source>A statement of a database script failed</source>
         <translation>Uma instrução de um script de banco de dados falhou</translation>
     </message>
@@ -3104,10 +3080,6 @@
         <translation>O datasource do HBase não é válido</translation>
     </message>
     <message>
-        <source>Compare it with the plan: das-setup diff</source>
-        <translation>Compare com o plano: das-setup diff</translation>
-    </message>
-    <message>
         <source>HBase cannot be reached</source>
         <translation>O HBase está inacessível</translation>
     </message>
@@ -3122,10 +3094,6 @@
     <message>
         <source>A record store could not be created</source>
         <translation>Não foi possível criar um armazenamento de registros</translation>
-    </message>
-    <message>
-        <source>Compare analytics-config.xml with the plan: das-setup diff</source>
-        <translation>Compare o analytics-config.xml com o plano: das-setup diff</translation>
     </message>
     <message>
         <source>The primary store in analytics-config.xml does not exist</source>
@@ -3166,10 +3134,6 @@
     <message>
         <source>A mount has no registry instance and is ignored</source>
         <translation>Uma montagem não tem instância de registro e é ignorada</translation>
-    </message>
-    <message>
-        <source>Compare registry.xml with the plan: das-setup diff</source>
-        <translation>Compare o registry.xml com o plano: das-setup diff</translation>
     </message>
     <message>
         <source>The user store failed to start</source>
@@ -3368,10 +3332,6 @@
         <translation>A URL do sincronizador de implantação não é válida</translation>
     </message>
     <message>
-        <source>Compare DeploymentSynchronizer in carbon.xml with the plan: das-setup diff</source>
-        <translation>Compare DeploymentSynchronizer em carbon.xml com o plano: das-setup diff</translation>
-    </message>
-    <message>
         <source>The folder in the Subversion repository could not be created</source>
         <translation>Não foi possível criar a pasta no repositório Subversion</translation>
     </message>
@@ -3402,10 +3362,6 @@
     <message>
         <source>The log contains no server messages</source>
         <translation>O log não contém mensagens do servidor</translation>
-    </message>
-    <message>
-        <source>Start the node, or choose its wso2carbon.log with --logs %1=FILE</source>
-        <translation>Inicie o nó ou escolha o wso2carbon.log dele com --logs %1=FILE</translation>
     </message>
     <message>
         <source>Copy the older wso2carbon.log.YYYY-MM-DD to the same folder</source>
@@ -3456,10 +3412,6 @@
         <translation>O Hazelcast usa a porta %1 em vez de %2</translation>
     </message>
     <message>
-        <source>Free port %1, compare axis2.xml with das-setup diff, then restart the node</source>
-        <translation>Libere a porta %1, compare o axis2.xml usando das-setup diff e reinicie o nó</translation>
-    </message>
-    <message>
         <source>Hazelcast announces this node at %1 instead of %2</source>
         <translation>O Hazelcast anuncia este nó em %1 em vez de %2</translation>
     </message>
@@ -3470,10 +3422,6 @@
     <message>
         <source>Not in one cluster with %1</source>
         <translation>Não está no mesmo cluster que %1</translation>
-    </message>
-    <message>
-        <source>Compare domain, addresses and members (das-setup diff). Open the cluster port in both directions</source>
-        <translation>Compare o domínio, os endereços e os membros (das-setup diff). Abra a porta do cluster nos dois sentidos</translation>
     </message>
     <message>
         <source>%1 is in the cluster, but not in the plan</source>
@@ -3494,10 +3442,6 @@
     <message>
         <source>Split brain: its leader is %1, unlike that of %2</source>
         <translation>Split brain: seu líder é %1, diferente do de %2</translation>
-    </message>
-    <message>
-        <source>Compare the node&apos;s files with the plan: das-setup diff</source>
-        <translation>Compare os arquivos do nó com o plano: das-setup diff</translation>
     </message>
     <message>
         <source>%1 does not exist</source>
@@ -3546,10 +3490,6 @@
     <message>
         <source>Event processing did not start in HA mode</source>
         <translation>O processamento de eventos não iniciou no modo HA</translation>
-    </message>
-    <message>
-        <source>Compare event-processor.xml with the plan (das-setup diff), and find errors above this line</source>
-        <translation>Compare o event-processor.xml com o plano (das-setup diff) e procure erros acima desta linha</translation>
     </message>
     <message>
         <source>%1 is also active: every result is published twice</source>
@@ -4671,10 +4611,6 @@
         <translation>Informe o mesmo servidor de e-mail no output-event-adapters.xml de ambos</translation>
     </message>
     <message>
-        <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff</source>
-        <translation>Procure erros de datasource acima desta linha. Compare o stats-datasources.xml com o plano: das-setup diff</translation>
-    </message>
-    <message>
         <source>API Manager&apos;s statistics database is not available to Spark</source>
         <translation>O banco de dados de estatísticas do API Manager não está disponível para o Spark</translation>
     </message>
@@ -5179,10 +5115,6 @@
         <translation>Usar as configurações de %1</translation>
     </message>
     <message>
-        <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation>Faça cada novo nó receber as configurações de um nó em execução (&quot;like&quot;)</translation>
-    </message>
-    <message>
         <source>%1 cannot be skipped: a new node takes its settings</source>
         <translation>%1 não pode ser ignorado: um novo nó recebe as configurações dele</translation>
     </message>
@@ -5599,10 +5531,6 @@
         <translation>A senha de um keystore está incorreta</translation>
     </message>
     <message>
-        <source>%1 is missing; use --secrets FILE</source>
-        <translation>falta %1; use --secrets FILE</translation>
-    </message>
-    <message>
         <source>Start the other nodes of this role. If they run, restart this one</source>
         <translation>Inicie os outros nós desta função. Se já estiverem em execução, reinicie este</translation>
     </message>
@@ -5861,10 +5789,6 @@
         <translation>Falta o driver JDBC dele: %1</translation>
     </message>
     <message>
-        <source>Add the driver&apos;s jar to the plan, or download it with --fetch-jars</source>
-        <translation>Adicione o jar do driver ao plano ou baixe-o com --fetch-jars</translation>
-    </message>
-    <message>
         <source>%1 GB free</source>
         <translation>%1 GB livres</translation>
     </message>
@@ -5923,10 +5847,6 @@
     <message>
         <source>Let each node reach the other&apos;s cluster port, and stop servers that were started with older files</source>
         <translation>Permita que cada nó acesse a porta do cluster do outro e pare os servidores iniciados com arquivos mais antigos</translation>
-    </message>
-    <message>
-        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup deploy --local` on its host</source>
-        <translation>%1 é um servidor autônomo sem endereço; crie um bundle ou execute `das-setup deploy --local` no host dele</translation>
     </message>
     <message>
         <source>An import signs in to at most %1 members</source>
@@ -6091,26 +6011,6 @@
     <message>
         <source>&quot;%1&quot; is not a valid name for SSH</source>
         <translation>&quot;%1&quot; não é um nome válido para SSH</translation>
-    </message>
-    <message>
-        <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
-        <translation>Defina AutoCommit como false neste nó: das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Check the user&apos;s permission to commit with das-setup test</source>
-        <translation>Verifique a permissão de commit do usuário com das-setup test</translation>
-    </message>
-    <message>
-        <source>Deploy the plan again: das-setup deploy --local</source>
-        <translation>Implante o plano novamente: das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
-        <translation>Defina localMemberHost como o endereço do nó: das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
-        <translation>Teste a conexão com das-setup test. Compare o datasource com cipher-text.properties</translation>
     </message>
     <message>
         <source>The product pack %1 does not exist, so its files and jars are not checked</source>
@@ -6967,10 +6867,6 @@
         <translation>Compare o domínio e os membros e reinicie este receptor</translation>
     </message>
     <message>
-        <source>Choose its log with --logs %1=FILE</source>
-        <translation>Escolha o log dele com --logs %1=FILE</translation>
-    </message>
-    <message>
         <source>Cluster members and roles are not verified, because the log does not reach back to the start of the server</source>
         <translation>Os membros do cluster e as funções não são verificados, porque o log não abrange a inicialização do servidor</translation>
     </message>
@@ -7294,10 +7190,6 @@
         <translation>Confia no certificado do cluster em vez do certificado padrão da WSO2</translation>
     </message>
     <message>
-        <source>A keystore in the PKCS12 format cannot be read without its password; convert it with `das-setup keys`</source>
-        <translation>Um keystore no formato PKCS12 não pode ser lido sem a senha; converta-o com `das-setup keys`</translation>
-    </message>
-    <message>
         <source>The keystore password is in Secure Vault, and is not changed; make sure that it is the new keystore&apos;s</source>
         <translation>A senha do keystore está no Secure Vault e não é alterada; confirme que ela é a do novo keystore</translation>
     </message>
@@ -7470,20 +7362,12 @@
         <translation>O servidor só lê as tabelas em purge-include-tables, por isso não exclui nada.</translation>
     </message>
     <message>
-        <source>List the tables in purge-include-tables, or set eventStore.keepDays in the plan</source>
-        <translation>Liste as tabelas em purge-include-tables ou defina eventStore.keepDays no plano</translation>
-    </message>
-    <message>
         <source>%1 purges all tables, including the summaries</source>
         <translation>%1 expurga todas as tabelas, inclusive os resumos</translation>
     </message>
     <message>
         <source>The dashboards lose their history together with the raw events.</source>
         <translation>Os dashboards perdem o histórico junto com os eventos brutos.</translation>
-    </message>
-    <message>
-        <source>Set eventStore.keepDays in the plan, which purges only the tables of raw events</source>
-        <translation>Defina eventStore.keepDays no plano, o que expurga apenas as tabelas de eventos brutos</translation>
     </message>
     <message>
         <source>the use of purging</source>
@@ -7536,10 +7420,6 @@
     <message>
         <source>%1: a deployment would change %2</source>
         <translation>%1: uma implantação alteraria %2</translation>
-    </message>
-    <message>
-        <source>Review the change with `das-setup diff`</source>
-        <translation>Revise a alteração com `das-setup diff`</translation>
     </message>
     <message>
         <source>The program mvn (Maven) is not installed on this computer</source>
@@ -7881,14 +7761,6 @@
         <translation>Uma pausa do Java mais longa que esse tempo divide o cluster.</translation>
     </message>
     <message>
-        <source>%1. Then run `das-setup keys`</source>
-        <translation>%1. Depois, execute `das-setup keys`</translation>
-    </message>
-    <message>
-        <source>Run `das-setup keys` to create a key pair for this cluster</source>
-        <translation>Execute `das-setup keys` para criar um par de chaves para este cluster</translation>
-    </message>
-    <message>
         <source>Anyone with a product pack could decrypt the traffic or impersonate a server.</source>
         <translation>Qualquer pessoa com um pacote do produto poderia descriptografar o tráfego ou se passar por um servidor.</translation>
     </message>
@@ -7899,10 +7771,6 @@
     <message>
         <source>Java 8u192 reports &quot;Invalid keystore format&quot; for the files of current tools. DAS Setup also cannot read the certificate of a running node.</source>
         <translation>O Java 8u192 informa &quot;Invalid keystore format&quot; para os arquivos das ferramentas atuais. Além disso, o DAS Setup não consegue ler o certificado de um nó em execução.</translation>
-    </message>
-    <message>
-        <source>With this keystore in the plan, run `das-setup keys` to convert it to JKS</source>
-        <translation>Com este keystore no plano, execute `das-setup keys` para convertê-lo em JKS</translation>
     </message>
     <message>
         <source>The certificate has expired on %1</source>
@@ -8017,10 +7885,6 @@
         <translation>Sem elas, nada é sincronizado. Faltam estes arquivos: %1.</translation>
     </message>
     <message>
-        <source>Set security/ownAdminLogin, so that a password is generated</source>
-        <translation>Defina security/ownAdminLogin para que uma senha seja gerada</translation>
-    </message>
-    <message>
         <source>The plan keeps the default administrator password, admin</source>
         <translation>O plano mantém a senha padrão do administrador, admin</translation>
     </message>
@@ -8117,10 +7981,6 @@
         <translation>Adicione o parâmetro de URL prepareThreshold=0 e implante</translation>
     </message>
     <message>
-        <source>Drop the database, then run das-setup databases --create --tables, which adds the keys</source>
-        <translation>Exclua o banco de dados e execute das-setup databases --create --tables, que adiciona as chaves</translation>
-    </message>
-    <message>
         <source>MySQL refuses the server&apos;s writes, because its binlog_format is STATEMENT</source>
         <translation>O MySQL recusa as gravações do servidor, porque seu binlog_format é STATEMENT</translation>
     </message>
@@ -8131,14 +7991,6 @@
     <message>
         <source>PgBouncer refuses a parameter that the JDBC driver sends when it connects</source>
         <translation>O PgBouncer recusa um parâmetro que o driver JDBC envia ao se conectar</translation>
-    </message>
-    <message>
-        <source>Run das-setup test, which names the setting that is needed</source>
-        <translation>Execute das-setup test, que indica a configuração necessária</translation>
-    </message>
-    <message>
-        <source>Run das-setup test, which names the tables and the statement that corrects them</source>
-        <translation>Execute das-setup test, que indica as tabelas e a instrução que as corrige</translation>
     </message>
     <message>
         <source>Set binlog_format to ROW or MIXED in my.cnf. Restart MySQL, then the server</source>
@@ -8254,10 +8106,6 @@
         <translation>precisou de uma segunda inicialização, pois continuava aguardando os outros servidores de tarefas</translation>
     </message>
     <message>
-        <source>The plan sets registry/mount to &quot;replace&quot;. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. Remove that key from the plan to keep them.</source>
-        <translation>O plano define registry/mount como &quot;replace&quot;. Com isso, um servidor que já foi executado sem o registro compartilhado exclui seus dashboards e configurações, e desfazer não os restaura. Remova essa chave do plano para mantê-los.</translation>
-    </message>
-    <message>
         <source>Delete the dashboards and settings in the local registries?</source>
         <translation>Excluir os dashboards e as configurações dos registros locais?</translation>
     </message>
@@ -8356,10 +8204,6 @@
     <message>
         <source>The server has stored its dashboards and some settings in its local registry. They are not copied.</source>
         <translation>O servidor armazenou seus dashboards e algumas configurações no registro local. Eles não são copiados.</translation>
-    </message>
-    <message>
-        <source>Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf</source>
-        <translation>Implante o plano novamente. Em um cluster importado, das-setup diff indica a linha a adicionar a spark-defaults.conf</translation>
     </message>
     <message>
         <source>Harmless: a web application was deployed again, and one of its threads still runs</source>
@@ -8511,10 +8355,6 @@
     <message>
         <source>is already stopped</source>
         <translation>já está parado</translation>
-    </message>
-    <message>
-        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or use `das-setup stop` and `das-setup start`</source>
-        <translation>%1 não foi reiniciado, porque %2 precisa assumir enquanto isso e não se sabe se está em execução. Inicie esse nó primeiro ou use `das-setup stop` e `das-setup start`</translation>
     </message>
     <message>
         <source>%1 is not a valid time limit</source>
@@ -8828,10 +8668,6 @@
         <translation>Retirar nós de outro cluster</translation>
     </message>
     <message>
-        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the current key first, run `das-setup keys --from-nodes`.</source>
-        <translation>Os nós perderiam sua chave e receberiam outra. Os publicadores que confiam apenas no certificado atual não poderiam mais se conectar. Para salvar a chave atual antes, execute `das-setup keys --from-nodes`.</translation>
-    </message>
-    <message>
         <source>Replace the key of the nodes?</source>
         <translation>Substituir a chave dos nós?</translation>
     </message>
@@ -8852,24 +8688,12 @@
         <translation>O cluster foi implantado por meio do jump host %1</translation>
     </message>
     <message>
-        <source>It is not in the plan, because only the nodes have named it.</source>
-        <translation>Ele não está no plano, pois apenas os nós o indicaram.</translation>
-    </message>
-    <message>
-        <source>If you trust that host, enter it as ssh/jumpHost</source>
-        <translation>Se você confia nesse host, informe-o como ssh/jumpHost</translation>
-    </message>
-    <message>
         <source>The files of the nodes do not match the plan that they have stored</source>
         <translation>Os arquivos dos nós não correspondem ao plano armazenado neles</translation>
     </message>
     <message>
         <source>The imported plan has the values of the files.</source>
         <translation>O plano importado tem os valores dos arquivos.</translation>
-    </message>
-    <message>
-        <source>Review the differences with `das-setup diff`</source>
-        <translation>Revise as diferenças com `das-setup diff`</translation>
     </message>
     <message>
         <source>Product</source>
@@ -9100,10 +8924,6 @@
         <translation>Split brain: os nós formam clusters separados (%1)</translation>
     </message>
     <message>
-        <source>Open the cluster port in both directions, and compare the members with das-setup diff. If the parts do not merge, restart the smaller one</source>
-        <translation>Abra a porta do cluster nos dois sentidos e compare os membros com das-setup diff. Se as partes não se unirem, reinicie a menor</translation>
-    </message>
-    <message>
         <source>Spark has stopped</source>
         <translation>O Spark parou</translation>
     </message>
@@ -9193,10 +9013,6 @@
     <message>
         <source>The start has failed, and the server does not try again until it is restarted</source>
         <translation>A inicialização falhou, e o servidor não tenta de novo até ser reiniciado</translation>
-    </message>
-    <message>
-        <source>Restart it: das-setup start</source>
-        <translation>Reinicie-o: das-setup start</translation>
     </message>
     <message>
         <source>%1 is down</source>
@@ -9753,10 +9569,6 @@
         <translation>os NameNodes</translation>
     </message>
     <message>
-        <source>To import only some configuration files, name the product: das-setup import --product ID</source>
-        <translation>Para importar apenas alguns arquivos de configuração, informe o produto: das-setup import --product ID</translation>
-    </message>
-    <message>
         <source>%1 has only a part of an installation</source>
         <translation>%1 tem apenas parte de uma instalação</translation>
     </message>
@@ -9933,10 +9745,6 @@
         <translation>Eventos foram perdidos porque o servidor de banco de dados estava em espera</translation>
     </message>
     <message>
-        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
-        <translation>Execute das-setup test, que verifica os privilégios e as configurações do servidor. Se passar após uma troca do banco primário, reinicie o servidor, cujo pool ainda usa o antigo. Senão, compare rdbms-config.xml com o arquivo original</translation>
-    </message>
-    <message>
         <source>Spark&apos;s scripts create it at their first run. Check that a script has run, and that WSO2AM_STATS_DB leads to the same database in both products. With DAS 3.0, create the tables with API Manager&apos;s SQL script</source>
         <translation>Os scripts do Spark a criam na primeira execução. Verifique se um script foi executado e se WSO2AM_STATS_DB leva ao mesmo banco nos dois produtos. Com o DAS 3.0, crie as tabelas com o script SQL do API Manager</translation>
     </message>
@@ -10009,32 +9817,12 @@
         <translation>Os nós implantados mantêm sua chave. Uma primeira implantação e os bundles dos nós precisam do arquivo.</translation>
     </message>
     <message>
-        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
-        <translation>Copie o arquivo para cá ou execute `das-setup keys --from-nodes`</translation>
-    </message>
-    <message>
         <source>locked by a deployment: %1</source>
         <translation>bloqueado por uma implantação: %1</translation>
     </message>
     <message>
         <source>&quot;%1&quot;, logged at least from %2 to %3</source>
         <translation>&quot;%1&quot;, registrado pelo menos de %2 a %3</translation>
-    </message>
-    <message>
-        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. das-setup deploy --check tests the connection from each node</source>
-        <translation>Adicione os nomes de todos os hosts do HBase e do ZooKeeper ao DNS ou ao arquivo hosts. das-setup deploy --check testa a conexão a partir de cada nó</translation>
-    </message>
-    <message>
-        <source>Check address, port and firewall. das-setup deploy --check tests the connection from each node</source>
-        <translation>Verifique o endereço, a porta e o firewall. das-setup deploy --check testa a conexão a partir de cada nó</translation>
-    </message>
-    <message>
-        <source>Check the NameNode&apos;s name and port. das-setup deploy --check tests the connection from each node</source>
-        <translation>Verifique o nome e a porta do NameNode. das-setup deploy --check testa a conexão a partir de cada nó</translation>
-    </message>
-    <message>
-        <source>Read the SQL message in this line. Run das-setup test</source>
-        <translation>Leia a mensagem SQL nesta linha. Execute das-setup test</translation>
     </message>
     <message>
         <source>Another deployment has not finished (%1), so the nodes may still change.</source>
@@ -10313,10 +10101,6 @@
         <translation>Pare seu servidor e desmonte a pasta em seu host; depois implante novamente</translation>
     </message>
     <message>
-        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Fetch it with `das-setup keys --from-nodes`, then deploy again</source>
-        <translation>%1 perdeu uma alteração da chave ou do certificado e precisa do keystore. Obtenha-o com `das-setup keys --from-nodes` e implante novamente</translation>
-    </message>
-    <message>
         <source>gets its own ID</source>
         <translation>recebe seu próprio ID</translation>
     </message>
@@ -10393,24 +10177,12 @@
         <translation>Segundo %1, o cluster foi implantado com o usuário SSH %2</translation>
     </message>
     <message>
-        <source>It is not in the plan, because no other node confirms it.</source>
-        <translation>Ele não está no plano porque nenhum outro nó o confirma.</translation>
-    </message>
-    <message>
-        <source>If that is your user, enter it as ssh/user</source>
-        <translation>Se esse for o seu usuário, informe-o como ssh/user</translation>
-    </message>
-    <message>
         <source>These nodes could not confirm the plan: %1</source>
         <translation>Estes nós não puderam confirmar o plano: %1</translation>
     </message>
     <message>
         <source>The plan is the newest one that the other nodes have stored.</source>
         <translation>O plano é o mais recente que os outros nós armazenaram.</translation>
-    </message>
-    <message>
-        <source>Check their addresses, and run `das-setup diff` when they respond</source>
-        <translation>Verifique seus endereços e execute `das-setup diff` quando eles responderem</translation>
     </message>
     <message>
         <source>The nodes have not all stored the same plan</source>
@@ -10467,10 +10239,6 @@
     <message>
         <source>Will the nodes start?</source>
         <translation>Os nós vão iniciar?</translation>
-    </message>
-    <message>
-        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or run `das-setup deploy --local` on each host.</source>
-        <translation>cluster/secureVault: uma implantação via SSH não oferece suporte ao Secure Vault, que pede a senha do keystore em cada host. Se os nós tiverem o Secure Vault, crie bundles ou execute `das-setup deploy --local` em cada host.</translation>
     </message>
     <message>
         <source>Optional: list single messages</source>
@@ -10629,10 +10397,6 @@
         <translation>Escolha o zip da WSO2 ou uma pasta recém-descompactada. %1 foi implantada como nó, então suas cópias receberiam as configurações desse nó</translation>
     </message>
     <message>
-        <source>DAS Setup does not turn Secure Vault on. Deploy without cluster/secureVault, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
-        <translation>O DAS Setup não ativa o Secure Vault. Implante sem cluster/secureVault, execute o ciphertool.sh da WSO2 em cada nó e depois importe o cluster</translation>
-    </message>
-    <message>
         <source>Secure Vault</source>
         <translation>Secure Vault</translation>
     </message>
@@ -10651,14 +10415,6 @@
     <message>
         <source>`das-setup databases` prints that SQL</source>
         <translation>`das-setup databases` exibe esse SQL</translation>
-    </message>
-    <message>
-        <source>%1 is a standalone server without an address; create a bundle, or deploy into its folder on its host</source>
-        <translation>%1 é um servidor autônomo sem endereço; crie um bundle ou implante na pasta dele, no próprio host</translation>
-    </message>
-    <message>
-        <source>A deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or deploy into the folder on each host.</source>
-        <translation>Uma implantação via SSH não oferece suporte ao Secure Vault, que pede a senha do keystore em cada host. Se os nós tiverem o Secure Vault, crie bundles ou implante na pasta em cada host.</translation>
     </message>
     <message>
         <source>Firewall administrator</source>
@@ -10737,50 +10493,6 @@
         <translation>Confiam no certificado e informam a URL do receptor.</translation>
     </message>
     <message>
-        <source>Enter the keystore password on the Security page</source>
-        <translation>Informe a senha do keystore na página Segurança</translation>
-    </message>
-    <message>
-        <source>A keystore in the PKCS12 format cannot be read without its password; convert it on the Security page</source>
-        <translation>Um keystore no formato PKCS12 não pode ser lido sem a senha; converta-o na página Segurança</translation>
-    </message>
-    <message>
-        <source>Enter the password of %1 on the Databases page</source>
-        <translation>Informe a senha de %1 na página Bancos de dados</translation>
-    </message>
-    <message>
-        <source>Give the cluster its own key pair on the Security page</source>
-        <translation>Dê ao cluster um par de chaves próprio na página Segurança</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
-        <translation>Com o keystore no plano, clique em Renovar certificado na página Segurança</translation>
-    </message>
-    <message>
-        <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again</source>
-        <translation>Ele mantém seu Secure Vault, que o plano não menciona. Importe o cluster novamente</translation>
-    </message>
-    <message>
-        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Copy it to this computer, then deploy again</source>
-        <translation>%1 perdeu uma alteração da chave ou do certificado e precisa do keystore. Copie-o para este computador e implante novamente</translation>
-    </message>
-    <message>
-        <source>Download or choose its jar on the Review page</source>
-        <translation>Baixe ou escolha o jar dele na página Revisão</translation>
-    </message>
-    <message>
-        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them.</source>
-        <translation>O plano substitui os registros locais pelo compartilhado. Com isso, um servidor que já foi executado sem o registro compartilhado exclui seus dashboards e configurações, e desfazer não os restaura.</translation>
-    </message>
-    <message>
-        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect.</source>
-        <translation>Os nós perderiam sua chave e receberiam outra. Os publicadores que confiam apenas no certificado atual não poderiam mais se conectar.</translation>
-    </message>
-    <message>
-        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers</source>
-        <translation>%1 não foi reiniciado, porque %2 precisa assumir enquanto isso e não se sabe se está em execução. Inicie esse nó primeiro ou pare e inicie todos os servidores</translation>
-    </message>
-    <message>
         <source>%1: a deployment would write &quot;%2&quot;</source>
         <translation>%1: uma implantação gravaria &quot;%2&quot;</translation>
     </message>
@@ -10789,28 +10501,8 @@
         <translation>%1: uma implantação alteraria &quot;%2&quot; para &quot;%3&quot;</translation>
     </message>
     <message>
-        <source>DAS Setup does not turn Secure Vault on. Deploy without it, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
-        <translation>O DAS Setup não ativa o Secure Vault. Implante sem ele, execute o ciphertool.sh da WSO2 em cada nó e depois importe o cluster</translation>
-    </message>
-    <message>
-        <source>Download %1</source>
-        <translation>Baixe %1</translation>
-    </message>
-    <message>
-        <source>Download them</source>
-        <translation>Baixe-os</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
-        <translation>Com o keystore no plano, clique em Converter em JKS na página Segurança</translation>
-    </message>
-    <message>
         <source>Generate a password</source>
         <translation>Gerar uma senha</translation>
-    </message>
-    <message>
-        <source>Anyone can sign in to the management console, unless you supply another password with every deployment.</source>
-        <translation>Qualquer pessoa pode fazer login no console de gerenciamento, a menos que você forneça outra senha a cada implantação.</translation>
     </message>
     <message>
         <source>Enter their IP addresses under Host names</source>
@@ -11078,70 +10770,6 @@
         <translation>Não é possível fazer login</translation>
     </message>
     <message>
-        <source>Click Review and deploy on a page with settings, which compares the nodes&apos; files with the plan</source>
-        <translation>Clique em Revisar e implantar em uma página de configurações para comparar os arquivos dos nós com o plano</translation>
-    </message>
-    <message>
-        <source>Deploy the cluster again. Its review names any line that you must add yourself</source>
-        <translation>Implante o cluster novamente. A revisão indica as linhas que você mesmo deve adicionar</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Databases page, which names the cause</source>
-        <translation>Teste a conexão na página Bancos de dados, que indica a causa</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Databases page. If it passes after a switchover of the database, restart the server</source>
-        <translation>Teste a conexão na página Bancos de dados. Se passar após uma troca do banco de dados, reinicie o servidor</translation>
-    </message>
-    <message>
-        <source>Create the database on the Databases page</source>
-        <translation>Crie o banco de dados na página Bancos de dados</translation>
-    </message>
-    <message>
-        <source>Drop the database, then create it on the Databases page, which adds the keys</source>
-        <translation>Exclua o banco de dados e crie-o na página Bancos de dados, que adiciona as chaves</translation>
-    </message>
-    <message>
-        <source>Check names, ports and firewalls. Check hosts on the Nodes page tests the connection from each node</source>
-        <translation>Verifique nomes, portas e firewalls. Verificar hosts, na página Nós, testa a conexão a partir de cada nó</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Synchronizer page, which checks the user&apos;s permissions</source>
-        <translation>Teste a conexão na página Sincronizador, que verifica as permissões do usuário</translation>
-    </message>
-    <message>
-        <source>Free the node&apos;s cluster port, deploy again, and restart the node</source>
-        <translation>Libere a porta do cluster do nó, implante novamente e reinicie o nó</translation>
-    </message>
-    <message>
-        <source>Open the cluster port in both directions, and deploy again. If the parts do not merge, restart the smaller one</source>
-        <translation>Abra a porta do cluster nos dois sentidos e implante novamente. Se as partes não se unirem, reinicie a menor</translation>
-    </message>
-    <message>
-        <source>Restart the server</source>
-        <translation>Reinicie o servidor</translation>
-    </message>
-    <message>
-        <source>Start the node, or check where log4j.properties sends the log</source>
-        <translation>Inicie o nó ou verifique para onde log4j.properties envia o log</translation>
-    </message>
-    <message>
-        <source>Renew or replace the certificate on the Security page, then deploy</source>
-        <translation>Renove ou substitua o certificado na página Segurança e depois implante</translation>
-    </message>
-    <message>
-        <source>Copy the keystore to this computer</source>
-        <translation>Copie o keystore para este computador</translation>
-    </message>
-    <message>
-        <source>Check their addresses, and review the cluster when they respond</source>
-        <translation>Verifique os endereços deles e revise o cluster quando responderem</translation>
-    </message>
-    <message>
-        <source>Enter the days to keep events on the Event store page</source>
-        <translation>Informe os dias para manter os eventos na página Armazenamento</translation>
-    </message>
-    <message>
         <source>Use this jump host</source>
         <translation>Usar este host de salto</translation>
     </message>
@@ -11152,10 +10780,6 @@
     <message>
         <source>Give the cluster its own key pair</source>
         <translation>Usar um par de chaves próprio do cluster</translation>
-    </message>
-    <message>
-        <source>Choose the whole installation folder</source>
-        <translation>Escolha a pasta de instalação inteira</translation>
     </message>
     <message>
         <source>Nothing is left to do. The test found all of them.</source>
@@ -11255,10 +10879,6 @@
     <message>
         <source>Searches can miss the events %1</source>
         <translation>As pesquisas podem omitir os eventos %1</translation>
-    </message>
-    <message>
-        <source>When all indexers run, index them again: das-setup reindex</source>
-        <translation>Quando todos os indexadores estiverem em execução, indexe-os novamente: das-setup reindex</translation>
     </message>
     <message>
         <source>This happened while the server stopped. %1</source>
@@ -11420,14 +11040,6 @@
         <translation>As pesquisas podem omitir os eventos %1. %2.</translation>
     </message>
     <message>
-        <source>To index them later, run: das-setup reindex</source>
-        <translation>Para indexá-los mais tarde, execute: das-setup reindex</translation>
-    </message>
-    <message>
-        <source>To index them later, click Index again on the Cluster page.</source>
-        <translation>Para indexá-los mais tarde, clique em Indexar novamente na página Cluster.</translation>
-    </message>
-    <message>
         <source>At the end, the events that searches could miss are indexed again.</source>
         <translation>No final, os eventos que as pesquisas poderiam omitir são indexados novamente.</translation>
     </message>
@@ -11476,10 +11088,6 @@
         <translation>Tabelas</translation>
     </message>
     <message>
-        <source>When all indexers run, click Index again on the Cluster page</source>
-        <translation>Quando todos os indexadores estiverem em execução, clique em Indexar novamente na página Cluster</translation>
-    </message>
-    <message>
         <source>A datasource could not be loaded</source>
         <translation>Não foi possível carregar uma fonte de dados</translation>
     </message>
@@ -11490,10 +11098,6 @@
     <message>
         <source>Another running server holds the index, so new events are not indexed</source>
         <translation>Outro servidor em execução mantém o índice, por isso novos eventos não são indexados</translation>
-    </message>
-    <message>
-        <source>Check that all indexers run, then index those events again: das-setup reindex</source>
-        <translation>Verifique se todos os indexadores estão em execução e indexe esses eventos novamente: das-setup reindex</translation>
     </message>
     <message>
         <source>Check that the event store runs, and read the cause below this line</source>
@@ -11704,14 +11308,6 @@
         <translation>Configurações do pool</translation>
     </message>
     <message>
-        <source>To download %1 (%2), add --fetch-jars when you deploy or create bundles</source>
-        <translation>Para baixar %1 (%2), acrescente --fetch-jars ao implantar ou ao criar os pacotes de nó</translation>
-    </message>
-    <message>
-        <source>To download them, add --fetch-jars when you deploy or create bundles</source>
-        <translation>Para baixá-las, acrescente --fetch-jars ao implantar ou ao criar os pacotes de nó</translation>
-    </message>
-    <message>
         <source>They would be written into the nodes&apos; files and into the certificate.</source>
         <translation>Eles seriam gravados nos arquivos dos nós e no certificado.</translation>
     </message>
@@ -11772,10 +11368,6 @@
         <translation>Em %1, um nome polonês ou chinês pode parar todas as estatísticas, e nomes que diferem apenas em maiúsculas sobrescrevem as contagens uns dos outros</translation>
     </message>
     <message>
-        <source>Convert its tables with the SQL statements that das-setup test --json prints as “conversion”. The troubleshooting guide explains the steps</source>
-        <translation>Converta as tabelas com as instruções SQL que das-setup test --json mostra como “conversion”. O guia de solução de problemas explica os passos</translation>
-    </message>
-    <message>
         <source>The JDBC driver may replace Polish or Chinese letters with question marks in %1</source>
         <translation>O driver JDBC pode substituir letras polonesas ou chinesas por pontos de interrogação em %1</translation>
     </message>
@@ -11792,16 +11384,8 @@
         <translation>Uma tabela de resumo não consegue armazenar as letras de um nome, por isso toda execução do seu script falha</translation>
     </message>
     <message>
-        <source>Convert the table to the character set binary. For API Manager&apos;s statistics, das-setup test gives the statements</source>
-        <translation>Converta a tabela para o conjunto de caracteres binary. Para as estatísticas do API Manager, das-setup test fornece as instruções</translation>
-    </message>
-    <message>
         <source>Drop the database and create it with CHARACTER SET binary. Its tables appear after some minutes</source>
         <translation>Exclua o banco de dados e crie-o com CHARACTER SET binary. As tabelas aparecem após alguns minutos</translation>
-    </message>
-    <message>
-        <source>Grant that user read, write and create on the namespace default, then restart the server. das-setup test prints the grant</source>
-        <translation>Conceda a esse usuário leitura, gravação e criação no namespace default e reinicie o servidor. das-setup test mostra a concessão</translation>
     </message>
     <message>
         <source>HBase has access control, and refuses the server&apos;s user</source>
@@ -11830,10 +11414,6 @@
     <message>
         <source>For the same reason</source>
         <translation>Pelo mesmo motivo</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Event store page, which names the grant. Then restart the server</source>
-        <translation>Teste a conexão na página Armazenamento, que indica a concessão. Depois reinicie o servidor</translation>
     </message>
     <message>
         <source>Start that DataNode. Then restart HBase&apos;s region servers, which can keep refusing events, and its master if that has stopped</source>
@@ -11912,14 +11492,6 @@
         <translation>Os nós terão valores diferentes para %1 (%2).</translation>
     </message>
     <message>
-        <source>To give all nodes the same password, deploy once with the current one in --secrets FILE.</source>
-        <translation>Para dar a mesma senha a todos os nós, implante uma vez com a atual em --secrets FILE.</translation>
-    </message>
-    <message>
-        <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page.</source>
-        <translation>Para dar a mesma senha a todos os nós, informe a atual e implante. Informe a do administrador na página Segurança, e qualquer outra em “Alterar senha” na página Revisão.</translation>
-    </message>
-    <message>
         <source>DAS Setup passes only known characters to ssh and sudo.</source>
         <translation>O DAS Setup passa apenas caracteres conhecidos para ssh e sudo.</translation>
     </message>
@@ -11942,14 +11514,6 @@
     <message>
         <source>USER@HOST of a node, the installation folders of all nodes or unpacked copies of their configuration, or their parent folder</source>
         <translation>USER@HOST de um nó, as pastas de instalação de todos os nós ou cópias descompactadas da configuração deles, ou a pasta pai delas</translation>
-    </message>
-    <message>
-        <source>The files of the imported node %1 are not on this computer. Use SSH, or enter an unpacked copy of its configuration as its &quot;localFolder&quot;</source>
-        <translation>Os arquivos do nó importado %1 não estão neste computador. Use SSH ou informe uma cópia descompactada da configuração dele como seu &quot;localFolder&quot;</translation>
-    </message>
-    <message>
-        <source>The files of the imported node %1 are not on this computer. Deploy over SSH, or choose an unpacked copy of its configuration under &quot;Into DAS_HOME folders&quot;</source>
-        <translation>Os arquivos do nó importado %1 não estão neste computador. Implante via SSH ou escolha uma cópia descompactada da configuração dele em “Em pastas DAS_HOME”</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or import a copy of the configuration of %2</source>
@@ -11980,28 +11544,12 @@
         <translation>Somente os valores do plano foram verificados, e não os arquivos de %1</translation>
     </message>
     <message>
-        <source>Compare the plan with the nodes: `das-setup diff`</source>
-        <translation>Compare o plano com os nós: `das-setup diff`</translation>
-    </message>
-    <message>
-        <source>Compare the plan with the nodes on the Review page</source>
-        <translation>Compare o plano com os nós na página Revisão</translation>
-    </message>
-    <message>
         <source>Use the original pack. To change installed nodes, import them</source>
         <translation>Use o pacote original. Para alterar nós instalados, importe-os</translation>
     </message>
     <message>
         <source>Compared with copies of the nodes&apos; configuration. The nodes were not asked.</source>
         <translation>Comparado com cópias da configuração dos nós. Os nós não foram consultados.</translation>
-    </message>
-    <message>
-        <source>This is only a copy of the configuration of %1. Create bundles, deploy over SSH, or enter its installation folder as its &quot;localFolder&quot;</source>
-        <translation>Isto é apenas uma cópia da configuração de %1. Crie bundles ou implante via SSH. Ou informe a pasta de instalação como &quot;localFolder&quot;</translation>
-    </message>
-    <message>
-        <source>This is only a copy of the configuration of %1. Create bundles, or deploy over SSH</source>
-        <translation>Isto é apenas uma cópia da configuração de %1. Crie bundles ou implante via SSH</translation>
     </message>
     <message>
         <source>The bundle of an imported node changes its present installation. To install a node anew, remove &quot;importedFrom&quot;, &quot;imported&quot; and &quot;localFolder&quot; from its entry, and name another node in &quot;like&quot;.</source>
@@ -12324,14 +11872,6 @@
         <translation>Implante o plano. Se os nós já o tiverem, remova qualquer outro -Duser.timezone do ambiente e do comando de inicialização dos servidores. Depois, pare todos os servidores e inicie-os de novo</translation>
     </message>
     <message>
-        <source>Set cluster/timeZone in the plan, or give all hosts one time zone</source>
-        <translation>Defina cluster/timeZone no plano ou use o mesmo fuso horário em todos os hosts</translation>
-    </message>
-    <message>
-        <source>Enter a time zone on the Nodes page, or give all hosts one time zone</source>
-        <translation>Informe um fuso horário na página Nós ou use o mesmo fuso horário em todos os hosts</translation>
-    </message>
-    <message>
         <source>The time zone is %1 on %2, but %3 on %4</source>
         <translation>O fuso horário é %1 em %2, mas %3 em %4</translation>
     </message>
@@ -12494,14 +12034,6 @@
         <translation>O keystore do cluster é necessário, mas não está neste computador. Peça o arquivo e sua senha a quem o criou e copie-o para %1. Com acesso por SSH, `das-setup keys --from-nodes` obtém ambos</translation>
     </message>
     <message>
-        <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1</source>
-        <translation>O keystore do cluster é necessário, mas não está neste computador. Peça o arquivo e sua senha a quem o criou e copie-o para %1</translation>
-    </message>
-    <message>
-        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
-        <translation>Renove-o com a mesma chave: com o keystore no plano, execute `das-setup keys --renew` e implante</translation>
-    </message>
-    <message>
         <source>The folders %1 and %2 can still have passwords of Secure Vault in plain text. Delete both, and any earlier bundles. The earlier deployments can then no longer be undone</source>
         <translation>As pastas %1 e %2 ainda podem conter senhas do Secure Vault em texto simples. Exclua ambas, assim como os bundles anteriores. Depois disso, as implantações anteriores não poderão mais ser desfeitas</translation>
     </message>
@@ -12552,14 +12084,6 @@
     <message>
         <source>These nodes have no backup of the last deployment: %1. The undo therefore takes back all deployments, and restores the original files. To take back less, deploy an earlier plan instead.</source>
         <translation>Estes nós não têm backup da última implantação: %1. Por isso, todas as implantações são desfeitas e os arquivos originais são restaurados. Para desfazer menos, implante um plano anterior em vez disso.</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster. To save the key first, run `das-setup keys --from-nodes`.</source>
-        <translation>Isto desfaz a primeira implantação de pelo menos um nó. Esse nó perde as configurações, as senhas e a chave que o DAS Setup gravou. Se foi configurado a partir do pacote do produto, ele sai do cluster. Para salvar a chave antes, execute `das-setup keys --from-nodes`.</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster.</source>
-        <translation>Isto desfaz a primeira implantação de pelo menos um nó. Esse nó perde as configurações, as senhas e a chave que o DAS Setup gravou. Se foi configurado a partir do pacote do produto, ele sai do cluster.</translation>
     </message>
     <message>
         <source>Undo the first deployment of these nodes?</source>
@@ -12898,14 +12422,6 @@
         <translation>Desfeito: %1</translation>
     </message>
     <message>
-        <source>Use a supported pattern</source>
-        <translation>Use um modelo com suporte</translation>
-    </message>
-    <message>
-        <source>On the Nodes page, let each new node take the settings of a running node</source>
-        <translation>Na página Nós, faça cada novo nó receber as configurações de um nó em execução</translation>
-    </message>
-    <message>
         <source>%1 is not a NameNode: %2</source>
         <translation>%1 não é um NameNode: %2</translation>
     </message>
@@ -12972,6 +12488,290 @@
     <message>
         <source>Prints a log to the standard error output</source>
         <translation>Imprime um log na saída de erro padrão</translation>
+    </message>
+    <message>
+        <source>a plan cannot contain a password; remove it, and enter it in the window, or use --secrets FILE or the environment</source>
+        <translation>um plano não pode conter senha; remova-a e informe-a na janela, ou use --secrets FILE ou o ambiente</translation>
+    </message>
+    <message>
+        <source>Enter a datasource; the Review page and `das-setup diff` show where</source>
+        <translation>Informe um datasource; a página Revisão e `das-setup diff` mostram onde</translation>
+    </message>
+    <message>
+        <source>Add the mount; the Review page and `das-setup diff` show it</source>
+        <translation>Adicione a montagem; a página Revisão e `das-setup diff` mostram qual</translation>
+    </message>
+    <message>
+        <source>List the tables in purge-include-tables, or enter the days to keep events on the Event store page (eventStore.keepDays in the plan file)</source>
+        <translation>Liste as tabelas em purge-include-tables ou informe os dias para manter os eventos na página Armazenamento (eventStore.keepDays no arquivo do plano)</translation>
+    </message>
+    <message>
+        <source>Enter the days to keep events on the Event store page (eventStore.keepDays in the plan file). That purges only the tables of raw events</source>
+        <translation>Informe os dias para manter os eventos na página Armazenamento (eventStore.keepDays no arquivo do plano). Isso expurga apenas as tabelas de eventos brutos</translation>
+    </message>
+    <message>
+        <source>Choose the whole installation folder. To import only some configuration files, name the product: das-setup import --product ID</source>
+        <translation>Escolha a pasta de instalação inteira. Para importar apenas alguns arquivos de configuração, informe o produto: das-setup import --product ID</translation>
+    </message>
+    <message>
+        <source>Review the change: open the Review page, or run `das-setup diff`</source>
+        <translation>Revise a alteração: abra a página Revisão, ou execute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because only the nodes have named it. Use it only if you trust that host (ssh/jumpHost in the plan file).</source>
+        <translation>Ele não está no plano, pois apenas os nós o indicaram. Use-o somente se confiar nesse host (ssh/jumpHost no arquivo do plano).</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because no other node confirms it. Use it only if that is your user (ssh/user in the plan file).</source>
+        <translation>Ele não está no plano porque nenhum outro nó o confirma. Use-o somente se esse for o seu usuário (ssh/user no arquivo do plano).</translation>
+    </message>
+    <message>
+        <source>Check their addresses. When they respond, open the Review page, or run `das-setup diff`</source>
+        <translation>Verifique seus endereços. Quando eles responderem, abra a página Revisão, ou execute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Review the differences: open the Review page, or run `das-setup diff`</source>
+        <translation>Revise as diferenças: abra a página Revisão, ou execute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar to the plan, or download it on the Review page or with --fetch-jars</source>
+        <translation>Adicione o jar do driver ao plano ou baixe-o na página Revisão ou com --fetch-jars</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or deploy into its folder on its host (`das-setup deploy --local`)</source>
+        <translation>%1 é um servidor autônomo sem endereço; crie um bundle ou implante na pasta dele, no próprio host (`das-setup deploy --local`)</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or deploy into the folder on each host (`das-setup deploy --local`).</source>
+        <translation>Uma implantação via SSH não oferece suporte ao Secure Vault, que pede a senha do keystore em cada host. Se os nós tiverem o Secure Vault, crie bundles ou implante na pasta em cada host (`das-setup deploy --local`).</translation>
+    </message>
+    <message>
+        <source>To index them later, click Index again on the Cluster page, or run `das-setup reindex`.</source>
+        <translation>Para indexá-los mais tarde, clique em Indexar novamente na página Cluster, ou execute `das-setup reindex`.</translation>
+    </message>
+    <message>
+        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers (`das-setup stop`, `das-setup start`)</source>
+        <translation>%1 não foi reiniciado, porque %2 precisa assumir enquanto isso e não se sabe se está em execução. Inicie esse nó primeiro ou pare e inicie todos os servidores (`das-setup stop`, `das-setup start`)</translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, and compare the members (on the Review page, or with `das-setup diff`). If the parts do not merge, restart the smaller one</source>
+        <translation>Abra a porta do cluster nos dois sentidos e compare os membros (na página Revisão ou com `das-setup diff`). Se as partes não se unirem, reinicie a menor</translation>
+    </message>
+    <message>
+        <source>Compare the node&apos;s files with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Compare os arquivos do nó com o plano: abra a página Revisão, ou execute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>When all indexers run, click Index again on the Cluster page, or run `das-setup reindex`</source>
+        <translation>Quando todos os indexadores estiverem em execução, clique em Indexar novamente na página Cluster, ou execute `das-setup reindex`</translation>
+    </message>
+    <message>
+        <source>Free port %1, compare axis2.xml with the plan (on the Review page, or with `das-setup diff`), then restart the node</source>
+        <translation>Libere a porta %1, compare o axis2.xml com o plano (na página Revisão ou com `das-setup diff`) e reinicie o nó</translation>
+    </message>
+    <message>
+        <source>Compare domain, addresses and members (on the Review page, or with `das-setup diff`). Open the cluster port in both directions</source>
+        <translation>Compare o domínio, os endereços e os membros (na página Revisão ou com `das-setup diff`). Abra a porta do cluster nos dois sentidos</translation>
+    </message>
+    <message>
+        <source>Compare event-processor.xml with the plan (on the Review page, or with `das-setup diff`), and find errors above this line</source>
+        <translation>Compare o event-processor.xml com o plano (na página Revisão ou com `das-setup diff`) e procure erros acima desta linha</translation>
+    </message>
+    <message>
+        <source>Set AutoCommit to false on this node: deploy the plan again</source>
+        <translation>Defina AutoCommit como false neste nó: implante o plano novamente</translation>
+    </message>
+    <message>
+        <source>Start the node, or check where log4j.properties sends the log. On the command line, choose its log with --logs %1=FILE</source>
+        <translation>Inicie o nó ou verifique para onde log4j.properties envia o log. Na linha de comando, escolha o log dele com --logs %1=FILE</translation>
+    </message>
+    <message>
+        <source>Restart the server (`das-setup start`)</source>
+        <translation>Reinicie o servidor (`das-setup start`)</translation>
+    </message>
+    <message>
+        <source>Enter a time zone on the Nodes page (cluster/timeZone in the plan file), or give all hosts one time zone</source>
+        <translation>Informe um fuso horário na página Nós (cluster/timeZone no arquivo do plano) ou use o mesmo fuso horário em todos os hosts</translation>
+    </message>
+    <message>
+        <source>This is only a copy of the configuration of %1. Create bundles, deploy over SSH, or choose its installation folder under &quot;Into DAS_HOME folders&quot; (&quot;localFolder&quot; in the plan file)</source>
+        <translation>Isto é apenas uma cópia da configuração de %1. Crie bundles, implante via SSH ou escolha a pasta de instalação dele em “Em pastas DAS_HOME” (&quot;localFolder&quot; no arquivo do plano)</translation>
+    </message>
+    <message>
+        <source>The files of the imported node %1 are not on this computer. Deploy over SSH, or choose an unpacked copy of its configuration under &quot;Into DAS_HOME folders&quot; (&quot;localFolder&quot; in the plan file)</source>
+        <translation>Os arquivos do nó importado %1 não estão neste computador. Implante via SSH ou escolha uma cópia descompactada da configuração dele em “Em pastas DAS_HOME” (&quot;localFolder&quot; no arquivo do plano)</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Enter the keystore password on the Security page, or use --secrets FILE</source>
+        <translation>Falta %1. Informe a senha do keystore na página Segurança ou use --secrets FILE</translation>
+    </message>
+    <message>
+        <source>A keystore in the PKCS12 format cannot be read without its password; convert it on the Security page, or run `das-setup keys`</source>
+        <translation>Um keystore no formato PKCS12 não pode ser lido sem a senha; converta-o na página Segurança, ou execute `das-setup keys`</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Enter this password in the window, or use --secrets FILE</source>
+        <translation>Falta %1. Informe esta senha na janela ou use --secrets FILE</translation>
+    </message>
+    <message>
+        <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page. On the command line, use --secrets FILE.</source>
+        <translation>Para dar a mesma senha a todos os nós, informe a atual e implante. Informe a do administrador na página Segurança, e qualquer outra em “Alterar senha” na página Revisão. Na linha de comando, use --secrets FILE.</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not turn Secure Vault on. Deploy without it (cluster/secureVault in the plan file), run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
+        <translation>O DAS Setup não ativa o Secure Vault. Implante sem ele (cluster/secureVault no arquivo do plano), execute o ciphertool.sh da WSO2 em cada nó e depois importe o cluster</translation>
+    </message>
+    <message>
+        <source>Renew it with the same key: with the keystore in the plan, click Renew certificate on the Security page, or run `das-setup keys --renew`. Then deploy</source>
+        <translation>Renove-o com a mesma chave: com o keystore no plano, clique em Renovar certificado na página Segurança, ou execute `das-setup keys --renew`. Depois implante</translation>
+    </message>
+    <message>
+        <source>Give the cluster its own key pair on the Security page, or run `das-setup keys`</source>
+        <translation>Dê ao cluster um par de chaves próprio na página Segurança, ou execute `das-setup keys`</translation>
+    </message>
+    <message>
+        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. To keep them, remove registry/mount from the plan file.</source>
+        <translation>O plano substitui os registros locais pelo compartilhado. Com isso, um servidor que já foi executado sem o registro compartilhado exclui seus dashboards e configurações, e desfazer não os restaura. Para mantê-los, remova registry/mount do arquivo do plano.</translation>
+    </message>
+    <message>
+        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the key first, copy the keystore from a node, or run `das-setup keys --from-nodes`.</source>
+        <translation>Os nós perderiam sua chave e receberiam outra. Os publicadores que confiam apenas no certificado atual não poderiam mais se conectar. Para salvar a chave antes, copie o keystore de um nó, ou execute `das-setup keys --from-nodes`.</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster. To save the key first, copy the keystore from a node, or run `das-setup keys --from-nodes`.</source>
+        <translation>Isto desfaz a primeira implantação de pelo menos um nó. Esse nó perde as configurações, as senhas e a chave que o DAS Setup gravou. Se foi configurado a partir do pacote do produto, ele sai do cluster. Para salvar a chave antes, copie o keystore de um nó, ou execute `das-setup keys --from-nodes`.</translation>
+    </message>
+    <message>
+        <source>Use a supported pattern (%1)</source>
+        <translation>Use um modelo com suporte (%1)</translation>
+    </message>
+    <message>
+        <source>To download %1 (%2), click Download on the Review page, or add --fetch-jars when you deploy or create bundles</source>
+        <translation>Para baixar %1 (%2), clique em Baixar na página Revisão ou acrescente --fetch-jars ao implantar ou ao criar os pacotes de nó</translation>
+    </message>
+    <message>
+        <source>To download them, click Download on the Review page, or add --fetch-jars when you deploy or create bundles</source>
+        <translation>Para baixá-las, clique em Baixar na página Revisão ou acrescente --fetch-jars ao implantar ou ao criar os pacotes de nó</translation>
+    </message>
+    <message>
+        <source>Copy the keystore to this computer, or run `das-setup keys --from-nodes`</source>
+        <translation>Copie o keystore para este computador, ou execute `das-setup keys --from-nodes`</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Convert to JKS on the Security page, or run `das-setup keys`</source>
+        <translation>Com o keystore no plano, clique em Converter em JKS na página Segurança, ou execute `das-setup keys`</translation>
+    </message>
+    <message>
+        <source>Compare the plan with the nodes on the Review page, or run `das-setup diff`</source>
+        <translation>Compare o plano com os nós na página Revisão, ou execute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>On the Nodes page, let each new node take the settings of a running node (&quot;like&quot; in the plan file)</source>
+        <translation>Na página Nós, faça cada novo nó receber as configurações de um nó em execução (&quot;like&quot; no arquivo do plano)</translation>
+    </message>
+    <message>
+        <source>Anyone can sign in to the management console, unless you supply another password with every deployment. In the plan file, set security/ownAdminLogin, so that a password is generated.</source>
+        <translation>Qualquer pessoa pode fazer login no console de gerenciamento, a menos que você forneça outra senha a cada implantação. No arquivo do plano, defina security/ownAdminLogin para que uma senha seja gerada.</translation>
+    </message>
+    <message>
+        <source>Keys in the plan file: %1</source>
+        <translation>Chaves no arquivo do plano: %1</translation>
+    </message>
+    <message>
+        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Copy it to this computer, or run `das-setup keys --from-nodes`. Then deploy again</source>
+        <translation>%1 perdeu uma alteração da chave ou do certificado e precisa do keystore. Copie-o para este computador, ou execute `das-setup keys --from-nodes`. Depois implante novamente</translation>
+    </message>
+    <message>
+        <source>Convert its tables as the troubleshooting guide explains. The command das-setup test --json prints the SQL statements as “conversion”</source>
+        <translation>Converta as tabelas como explica o guia de solução de problemas. O comando das-setup test --json mostra as instruções SQL como “conversion”</translation>
+    </message>
+    <message>
+        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>Adicione os nomes de todos os hosts do HBase e do ZooKeeper ao DNS ou ao arquivo hosts. Verificar hosts, na página Nós, ou `das-setup deploy --check` testa a conexão a partir de cada nó</translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>Verifique o endereço, a porta e o firewall. Verificar hosts, na página Nós, ou `das-setup deploy --check` testa a conexão a partir de cada nó</translation>
+    </message>
+    <message>
+        <source>Check that all indexers run, then index those events again: click Index again on the Cluster page, or run `das-setup reindex`</source>
+        <translation>Verifique se todos os indexadores estão em execução e indexe esses eventos novamente: clique em Indexar novamente na página Cluster, ou execute `das-setup reindex`</translation>
+    </message>
+    <message>
+        <source>Check the NameNode&apos;s name and port. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>Verifique o nome e a porta do NameNode. Verificar hosts, na página Nós, ou `das-setup deploy --check` testa a conexão a partir de cada nó</translation>
+    </message>
+    <message>
+        <source>Check the user&apos;s permission to commit: test the connection on the Synchronizer page, or run `das-setup test`</source>
+        <translation>Verifique a permissão de commit do usuário: teste a conexão na página Sincronizador, ou execute `das-setup test`</translation>
+    </message>
+    <message>
+        <source>Compare DeploymentSynchronizer in carbon.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Compare DeploymentSynchronizer em carbon.xml com o plano: abra a página Revisão, ou execute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare analytics-config.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Compare o analytics-config.xml com o plano: abra a página Revisão, ou execute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare it with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Compare com o plano: abra a página Revisão, ou execute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare registry.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Compare o registry.xml com o plano: abra a página Revisão, ou execute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Convert the table to the character set binary. For API Manager&apos;s statistics, test the connection (on the Databases page, or with `das-setup test`), which explains how</source>
+        <translation>Converta a tabela para o conjunto de caracteres binary. Para as estatísticas do API Manager, teste a conexão (na página Bancos de dados ou com `das-setup test`); o teste explica como</translation>
+    </message>
+    <message>
+        <source>Create the database on the Databases page, or run `das-setup databases`</source>
+        <translation>Crie o banco de dados na página Bancos de dados, ou execute `das-setup databases`</translation>
+    </message>
+    <message>
+        <source>Deploy the plan again</source>
+        <translation>Implante o plano novamente</translation>
+    </message>
+    <message>
+        <source>Deploy the plan again. For an imported cluster, the Review page and `das-setup diff` name the line to add to spark-defaults.conf</source>
+        <translation>Implante o plano novamente. Em um cluster importado, a página Revisão e `das-setup diff` indicam a linha a adicionar a spark-defaults.conf</translation>
+    </message>
+    <message>
+        <source>Drop the database, then create it on the Databases page, or run `das-setup databases --create --tables`. That adds the keys</source>
+        <translation>Exclua o banco de dados e crie-o na página Bancos de dados, ou execute `das-setup databases --create --tables`. Isso adiciona as chaves</translation>
+    </message>
+    <message>
+        <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>Procure erros de datasource acima desta linha. Compare o stats-datasources.xml com o plano: abra a página Revisão, ou execute `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Grant that user read, write and create on the namespace default, then restart the server. The connection test (on the Event store page, or with `das-setup test`) names the grant</source>
+        <translation>Conceda a esse usuário leitura, gravação e criação no namespace default e reinicie o servidor. O teste de conexão (na página Armazenamento ou com `das-setup test`) indica a concessão</translation>
+    </message>
+    <message>
+        <source>Read the SQL message in this line. Test the connection (on the Databases page, or with `das-setup test`)</source>
+        <translation>Leia a mensagem SQL nesta linha. Teste a conexão (na página Bancos de dados ou com `das-setup test`)</translation>
+    </message>
+    <message>
+        <source>Set localMemberHost to the node&apos;s address: deploy the plan again</source>
+        <translation>Defina localMemberHost como o endereço do nó: implante o plano novamente</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`), which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
+        <translation>Teste a conexão (na página Bancos de dados ou com `das-setup test`), o que verifica os privilégios e as configurações do servidor. Se passar após uma troca do banco primário, reinicie o servidor, cujo pool ainda usa o antigo. Senão, compare rdbms-config.xml com o arquivo original</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`), which names the setting that is needed</source>
+        <translation>Teste a conexão (na página Bancos de dados ou com `das-setup test`), o que indica a configuração necessária</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`), which names the tables and the statement that corrects them</source>
+        <translation>Teste a conexão (na página Bancos de dados ou com `das-setup test`), o que indica as tabelas e a instrução que as corrige</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`). Compare the datasource with cipher-text.properties</source>
+        <translation>Teste a conexão (na página Bancos de dados ou com `das-setup test`). Compare o datasource com cipher-text.properties</translation>
     </message>
 </context>
 <context>

@@ -492,10 +492,6 @@
         <translation>该元素缺失或拼写有误。</translation>
     </message>
     <message>
-        <source>Enter a datasource; `das-setup diff` shows where</source>
-        <translation>请填入数据源；`das-setup diff` 会显示位置</translation>
-    </message>
-    <message>
         <source>%1 keeps %2 in its own database</source>
         <translation>%1 将 %2 保存在自己的数据库中</translation>
     </message>
@@ -666,10 +662,6 @@
     <message>
         <source>It does not share that part of the registry.</source>
         <translation>它不共享注册表的这一部分。</translation>
-    </message>
-    <message>
-        <source>Add the mount; `das-setup diff` shows it</source>
-        <translation>请添加该挂载；可用 `das-setup diff` 查看</translation>
     </message>
     <message>
         <source>%1: the mount of %2 has no database</source>
@@ -846,10 +838,6 @@
     <message>
         <source>duplicate key</source>
         <translation>键重复</translation>
-    </message>
-    <message>
-        <source>a plan cannot contain a password; use --secrets FILE or the environment</source>
-        <translation>方案不能包含密码；请使用 --secrets FILE 或环境变量</translation>
     </message>
     <message>
         <source>a cluster can have at most %1 nodes</source>
@@ -2052,16 +2040,8 @@
         <translation>DAS Setup 不支持此产品。</translation>
     </message>
     <message>
-        <source>%1 does not support the pattern %2</source>
-        <translation>%1 不支持“%2”模式</translation>
-    </message>
-    <message>
         <source>Its guides describe other patterns.</source>
         <translation>其指南描述的是其他模式。</translation>
-    </message>
-    <message>
-        <source>Switch to %1</source>
-        <translation>切换为“%1”</translation>
     </message>
     <message>
         <source>The product pack is missing</source>
@@ -3028,10 +3008,6 @@
         <translation>缺少数据库</translation>
     </message>
     <message>
-        <source>Create it: das-setup databases</source>
-        <translation>请创建它：das-setup databases</translation>
-    </message>
-    <message>
         <source>A statement of a database script failed</source>
         <translation>数据库脚本中的某条语句失败</translation>
     </message>
@@ -3104,10 +3080,6 @@
         <translation>HBase 数据源无效</translation>
     </message>
     <message>
-        <source>Compare it with the plan: das-setup diff</source>
-        <translation>请将其与方案比较：das-setup diff</translation>
-    </message>
-    <message>
         <source>HBase cannot be reached</source>
         <translation>无法访问 HBase</translation>
     </message>
@@ -3122,10 +3094,6 @@
     <message>
         <source>A record store could not be created</source>
         <translation>无法创建记录存储</translation>
-    </message>
-    <message>
-        <source>Compare analytics-config.xml with the plan: das-setup diff</source>
-        <translation>请将 analytics-config.xml 与方案比较：das-setup diff</translation>
     </message>
     <message>
         <source>The primary store in analytics-config.xml does not exist</source>
@@ -3166,10 +3134,6 @@
     <message>
         <source>A mount has no registry instance and is ignored</source>
         <translation>某个挂载没有注册表实例，已被忽略</translation>
-    </message>
-    <message>
-        <source>Compare registry.xml with the plan: das-setup diff</source>
-        <translation>请将 registry.xml 与方案比较：das-setup diff</translation>
     </message>
     <message>
         <source>The user store failed to start</source>
@@ -3368,10 +3332,6 @@
         <translation>部署同步器的 URL 无效</translation>
     </message>
     <message>
-        <source>Compare DeploymentSynchronizer in carbon.xml with the plan: das-setup diff</source>
-        <translation>请将 carbon.xml 中的 DeploymentSynchronizer 与方案比较：das-setup diff</translation>
-    </message>
-    <message>
         <source>The folder in the Subversion repository could not be created</source>
         <translation>无法在 Subversion 仓库中创建目录</translation>
     </message>
@@ -3402,10 +3362,6 @@
     <message>
         <source>The log contains no server messages</source>
         <translation>日志中没有服务器消息</translation>
-    </message>
-    <message>
-        <source>Start the node, or choose its wso2carbon.log with --logs %1=FILE</source>
-        <translation>请启动节点，或用 --logs %1=FILE 指定其 wso2carbon.log</translation>
     </message>
     <message>
         <source>Copy the older wso2carbon.log.YYYY-MM-DD to the same folder</source>
@@ -3456,10 +3412,6 @@
         <translation>Hazelcast 使用的端口是 %1 而非 %2</translation>
     </message>
     <message>
-        <source>Free port %1, compare axis2.xml with das-setup diff, then restart the node</source>
-        <translation>请释放端口 %1，用 das-setup diff 比较 axis2.xml，然后重启节点</translation>
-    </message>
-    <message>
         <source>Hazelcast announces this node at %1 instead of %2</source>
         <translation>Hazelcast 通告的此节点地址是 %1 而非 %2</translation>
     </message>
@@ -3470,10 +3422,6 @@
     <message>
         <source>Not in one cluster with %1</source>
         <translation>与 %1 不在同一集群中</translation>
-    </message>
-    <message>
-        <source>Compare domain, addresses and members (das-setup diff). Open the cluster port in both directions</source>
-        <translation>请比较集群域、地址和成员（das-setup diff），并双向开放集群端口</translation>
     </message>
     <message>
         <source>%1 is in the cluster, but not in the plan</source>
@@ -3494,10 +3442,6 @@
     <message>
         <source>Split brain: its leader is %1, unlike that of %2</source>
         <translation>脑裂：其 Leader 是 %1，与 %2 的不同</translation>
-    </message>
-    <message>
-        <source>Compare the node&apos;s files with the plan: das-setup diff</source>
-        <translation>请将节点的文件与方案比较：das-setup diff</translation>
     </message>
     <message>
         <source>%1 does not exist</source>
@@ -3546,10 +3490,6 @@
     <message>
         <source>Event processing did not start in HA mode</source>
         <translation>事件处理未以 HA 模式启动</translation>
-    </message>
-    <message>
-        <source>Compare event-processor.xml with the plan (das-setup diff), and find errors above this line</source>
-        <translation>请将 event-processor.xml 与方案比较（das-setup diff），并查找此行之前的错误</translation>
     </message>
     <message>
         <source>%1 is also active: every result is published twice</source>
@@ -4670,10 +4610,6 @@
         <translation>请在两者的 output-event-adapters.xml 中填入相同的邮件服务器</translation>
     </message>
     <message>
-        <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff</source>
-        <translation>请查找此行之前的数据源错误，并将 stats-datasources.xml 与方案比较：das-setup diff</translation>
-    </message>
-    <message>
         <source>API Manager&apos;s statistics database is not available to Spark</source>
         <translation>Spark 无法使用 API Manager 的统计数据库</translation>
     </message>
@@ -5174,10 +5110,6 @@
         <translation>沿用 %1 的设置</translation>
     </message>
     <message>
-        <source>Let each new node take the settings of a running node (&quot;like&quot;)</source>
-        <translation>请让每个新节点沿用某个运行中节点的设置（&quot;like&quot;）</translation>
-    </message>
-    <message>
         <source>%1 cannot be skipped: a new node takes its settings</source>
         <translation>不能跳过 %1：有新节点要沿用其设置</translation>
     </message>
@@ -5594,10 +5526,6 @@
         <translation>密钥库密码错误</translation>
     </message>
     <message>
-        <source>%1 is missing; use --secrets FILE</source>
-        <translation>缺少 %1；请使用 --secrets FILE</translation>
-    </message>
-    <message>
         <source>Start the other nodes of this role. If they run, restart this one</source>
         <translation>请启动此角色的其他节点。如果它们已在运行，请重启此节点</translation>
     </message>
@@ -5854,10 +5782,6 @@
         <translation>缺少其 JDBC 驱动：%1</translation>
     </message>
     <message>
-        <source>Add the driver&apos;s jar to the plan, or download it with --fetch-jars</source>
-        <translation>请将驱动的 jar 添加到方案，或用 --fetch-jars 下载</translation>
-    </message>
-    <message>
         <source>%1 GB free</source>
         <translation>%1 GB 可用</translation>
     </message>
@@ -5916,10 +5840,6 @@
     <message>
         <source>Let each node reach the other&apos;s cluster port, and stop servers that were started with older files</source>
         <translation>请确保各节点能访问对方的集群端口，并停止用旧文件启动的服务器</translation>
-    </message>
-    <message>
-        <source>%1 is a standalone server without an address; create a bundle, or run `das-setup deploy --local` on its host</source>
-        <translation>%1 是没有地址的独立服务器；请创建节点包，或在其主机上运行 `das-setup deploy --local`</translation>
     </message>
     <message>
         <source>An import signs in to at most %1 members</source>
@@ -6084,26 +6004,6 @@
     <message>
         <source>&quot;%1&quot; is not a valid name for SSH</source>
         <translation>“%1”不是可用于 SSH 的有效名称</translation>
-    </message>
-    <message>
-        <source>Set AutoCommit to false on this node: das-setup deploy --local</source>
-        <translation>请在此节点上将 AutoCommit 设为 false：das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Check the user&apos;s permission to commit with das-setup test</source>
-        <translation>请用 das-setup test 检查该用户的提交权限</translation>
-    </message>
-    <message>
-        <source>Deploy the plan again: das-setup deploy --local</source>
-        <translation>请重新部署方案：das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Set localMemberHost to the node&apos;s address: das-setup deploy --local</source>
-        <translation>请将 localMemberHost 设为节点的地址：das-setup deploy --local</translation>
-    </message>
-    <message>
-        <source>Test the connection with das-setup test. Compare the datasource with cipher-text.properties</source>
-        <translation>请用 das-setup test 测试连接，并将数据源与 cipher-text.properties 比较</translation>
     </message>
     <message>
         <source>The product pack %1 does not exist, so its files and jars are not checked</source>
@@ -6954,10 +6854,6 @@
         <translation>请比较集群域和成员，然后重启此接收器</translation>
     </message>
     <message>
-        <source>Choose its log with --logs %1=FILE</source>
-        <translation>请用 --logs %1=FILE 指定其日志</translation>
-    </message>
-    <message>
         <source>Cluster members and roles are not verified, because the log does not reach back to the start of the server</source>
         <translation>日志未涵盖服务器启动时的记录，因此未验证集群成员和角色</translation>
     </message>
@@ -7279,10 +7175,6 @@
         <translation>信任集群的证书，而不是 WSO2 的默认证书</translation>
     </message>
     <message>
-        <source>A keystore in the PKCS12 format cannot be read without its password; convert it with `das-setup keys`</source>
-        <translation>没有密码无法读取 PKCS12 格式的密钥库；请用 `das-setup keys` 转换</translation>
-    </message>
-    <message>
         <source>The keystore password is in Secure Vault, and is not changed; make sure that it is the new keystore&apos;s</source>
         <translation>密钥库密码位于 Secure Vault 中，不会更改；请确保它是新密钥库的密码</translation>
     </message>
@@ -7455,20 +7347,12 @@
         <translation>服务器只读取 purge-include-tables 中的表，因此不会删除任何数据。</translation>
     </message>
     <message>
-        <source>List the tables in purge-include-tables, or set eventStore.keepDays in the plan</source>
-        <translation>请在 purge-include-tables 中列出表，或在方案中设置 eventStore.keepDays</translation>
-    </message>
-    <message>
         <source>%1 purges all tables, including the summaries</source>
         <translation>%1 会清除所有表，包括汇总表</translation>
     </message>
     <message>
         <source>The dashboards lose their history together with the raw events.</source>
         <translation>仪表板的历史数据会随原始事件一起丢失。</translation>
-    </message>
-    <message>
-        <source>Set eventStore.keepDays in the plan, which purges only the tables of raw events</source>
-        <translation>请在方案中设置 eventStore.keepDays，它只清除原始事件表</translation>
     </message>
     <message>
         <source>the use of purging</source>
@@ -7521,10 +7405,6 @@
     <message>
         <source>%1: a deployment would change %2</source>
         <translation>%1：部署将更改 %2</translation>
-    </message>
-    <message>
-        <source>Review the change with `das-setup diff`</source>
-        <translation>请用 `das-setup diff` 审阅此更改</translation>
     </message>
     <message>
         <source>The program mvn (Maven) is not installed on this computer</source>
@@ -7865,14 +7745,6 @@
         <translation>Java 停顿超过此时间会导致集群分裂。</translation>
     </message>
     <message>
-        <source>%1. Then run `das-setup keys`</source>
-        <translation>%1。然后运行 `das-setup keys`</translation>
-    </message>
-    <message>
-        <source>Run `das-setup keys` to create a key pair for this cluster</source>
-        <translation>请运行 `das-setup keys` 为此集群创建密钥对</translation>
-    </message>
-    <message>
         <source>Anyone with a product pack could decrypt the traffic or impersonate a server.</source>
         <translation>任何持有产品包的人都能解密流量或冒充服务器。</translation>
     </message>
@@ -7883,10 +7755,6 @@
     <message>
         <source>Java 8u192 reports &quot;Invalid keystore format&quot; for the files of current tools. DAS Setup also cannot read the certificate of a running node.</source>
         <translation>对于当前工具生成的文件，Java 8u192 会报 &quot;Invalid keystore format&quot;。DAS Setup 也无法读取运行中节点的证书。</translation>
-    </message>
-    <message>
-        <source>With this keystore in the plan, run `das-setup keys` to convert it to JKS</source>
-        <translation>将此密钥库填入方案后，运行 `das-setup keys` 将其转换为 JKS</translation>
     </message>
     <message>
         <source>The certificate has expired on %1</source>
@@ -8001,10 +7869,6 @@
         <translation>没有它们就无法同步。缺少以下文件：%1。</translation>
     </message>
     <message>
-        <source>Set security/ownAdminLogin, so that a password is generated</source>
-        <translation>请设置 security/ownAdminLogin，以生成密码</translation>
-    </message>
-    <message>
         <source>The plan keeps the default administrator password, admin</source>
         <translation>方案保留了默认管理员密码 admin</translation>
     </message>
@@ -8101,10 +7965,6 @@
         <translation>请添加 URL 参数 prepareThreshold=0，然后部署</translation>
     </message>
     <message>
-        <source>Drop the database, then run das-setup databases --create --tables, which adds the keys</source>
-        <translation>请删除数据库，然后运行 das-setup databases --create --tables，它会添加主键</translation>
-    </message>
-    <message>
         <source>MySQL refuses the server&apos;s writes, because its binlog_format is STATEMENT</source>
         <translation>MySQL 的 binlog_format 为 STATEMENT，因此拒绝服务器的写入</translation>
     </message>
@@ -8115,14 +7975,6 @@
     <message>
         <source>PgBouncer refuses a parameter that the JDBC driver sends when it connects</source>
         <translation>PgBouncer 拒绝了 JDBC 驱动在连接时发送的某个参数</translation>
-    </message>
-    <message>
-        <source>Run das-setup test, which names the setting that is needed</source>
-        <translation>请运行 das-setup test，它会指出所需的设置</translation>
-    </message>
-    <message>
-        <source>Run das-setup test, which names the tables and the statement that corrects them</source>
-        <translation>请运行 das-setup test，它会指出相关的表以及用于修正的语句</translation>
     </message>
     <message>
         <source>Set binlog_format to ROW or MIXED in my.cnf. Restart MySQL, then the server</source>
@@ -8234,10 +8086,6 @@
         <translation>该节点一直在等待其他任务服务器，因此进行了第二次启动</translation>
     </message>
     <message>
-        <source>The plan sets registry/mount to &quot;replace&quot;. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. Remove that key from the plan to keep them.</source>
-        <translation>方案将 registry/mount 设为“replace”。曾在没有共享注册表的情况下运行过的服务器会因此删除其仪表板和设置，且无法通过撤销还原。如需保留，请从方案中移除该键。</translation>
-    </message>
-    <message>
         <source>Delete the dashboards and settings in the local registries?</source>
         <translation>删除本地注册表中的仪表板和设置？</translation>
     </message>
@@ -8336,10 +8184,6 @@
     <message>
         <source>The server has stored its dashboards and some settings in its local registry. They are not copied.</source>
         <translation>服务器已将其仪表板和部分设置存储在本地注册表中。这些内容不会被复制。</translation>
-    </message>
-    <message>
-        <source>Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf</source>
-        <translation>请重新部署方案。对于导入的集群，das-setup diff 会给出需要加入 spark-defaults.conf 的行</translation>
     </message>
     <message>
         <source>Harmless: a web application was deployed again, and one of its threads still runs</source>
@@ -8490,10 +8334,6 @@
     <message>
         <source>is already stopped</source>
         <translation>已处于停止状态</translation>
-    </message>
-    <message>
-        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or use `das-setup stop` and `das-setup start`</source>
-        <translation>%1 未重启，因为期间须由 %2 接管，但无法确认其正在运行。请先启动该节点，或使用 `das-setup stop` 和 `das-setup start`</translation>
     </message>
     <message>
         <source>%1 is not a valid time limit</source>
@@ -8802,10 +8642,6 @@
         <translation>从另一个集群接管节点</translation>
     </message>
     <message>
-        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the current key first, run `das-setup keys --from-nodes`.</source>
-        <translation>节点将失去现有密钥并获得另一个密钥。仅信任当前证书的发布端将无法再连接。要先保存当前密钥，请运行 `das-setup keys --from-nodes`。</translation>
-    </message>
-    <message>
         <source>Replace the key of the nodes?</source>
         <translation>要替换节点的密钥吗？</translation>
     </message>
@@ -8826,24 +8662,12 @@
         <translation>该集群是通过跳板机 %1 部署的</translation>
     </message>
     <message>
-        <source>It is not in the plan, because only the nodes have named it.</source>
-        <translation>它不在方案中，因为只有节点提到了它。</translation>
-    </message>
-    <message>
-        <source>If you trust that host, enter it as ssh/jumpHost</source>
-        <translation>如果您信任该主机，请将其填入 ssh/jumpHost</translation>
-    </message>
-    <message>
         <source>The files of the nodes do not match the plan that they have stored</source>
         <translation>节点的文件与节点上保存的方案不一致</translation>
     </message>
     <message>
         <source>The imported plan has the values of the files.</source>
         <translation>导入的方案采用文件中的值。</translation>
-    </message>
-    <message>
-        <source>Review the differences with `das-setup diff`</source>
-        <translation>请用 `das-setup diff` 审阅差异</translation>
     </message>
     <message>
         <source>Product</source>
@@ -9074,10 +8898,6 @@
         <translation>脑裂：节点形成了相互独立的集群（%1）</translation>
     </message>
     <message>
-        <source>Open the cluster port in both directions, and compare the members with das-setup diff. If the parts do not merge, restart the smaller one</source>
-        <translation>请双向开放集群端口，并用 das-setup diff 比较成员。如果各部分未合并，请重启较小的部分</translation>
-    </message>
-    <message>
         <source>Spark has stopped</source>
         <translation>Spark 已停止</translation>
     </message>
@@ -9166,10 +8986,6 @@
     <message>
         <source>The start has failed, and the server does not try again until it is restarted</source>
         <translation>启动失败，服务器在重启前不会重试</translation>
-    </message>
-    <message>
-        <source>Restart it: das-setup start</source>
-        <translation>请重启它：das-setup start</translation>
     </message>
     <message>
         <source>%1 is down</source>
@@ -9722,10 +9538,6 @@
         <translation>NameNode 列表</translation>
     </message>
     <message>
-        <source>To import only some configuration files, name the product: das-setup import --product ID</source>
-        <translation>要只导入部分配置文件，请指定产品：das-setup import --product ID</translation>
-    </message>
-    <message>
         <source>%1 has only a part of an installation</source>
         <translation>%1 只包含部分安装文件</translation>
     </message>
@@ -9902,10 +9714,6 @@
         <translation>数据库服务器曾是备用服务器，事件已丢失</translation>
     </message>
     <message>
-        <source>Run das-setup test, which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
-        <translation>请运行 das-setup test 检查权限和服务器设置。如果数据库切换后测试通过，请重启服务器，因为其连接池仍在使用旧主库。否则请将 rdbms-config.xml 与原始文件比较</translation>
-    </message>
-    <message>
         <source>Spark&apos;s scripts create it at their first run. Check that a script has run, and that WSO2AM_STATS_DB leads to the same database in both products. With DAS 3.0, create the tables with API Manager&apos;s SQL script</source>
         <translation>Spark 脚本首次运行时会创建该表。请确认脚本已运行，且两个产品中的 WSO2AM_STATS_DB 指向同一数据库。对于 DAS 3.0，请用 API Manager 的 SQL 脚本建表</translation>
     </message>
@@ -9978,32 +9786,12 @@
         <translation>已部署的节点会保留其密钥。首次部署和节点包需要该文件。</translation>
     </message>
     <message>
-        <source>Copy the file here, or run `das-setup keys --from-nodes`</source>
-        <translation>请将该文件复制到此处，或运行 `das-setup keys --from-nodes`</translation>
-    </message>
-    <message>
         <source>locked by a deployment: %1</source>
         <translation>已被部署锁定：%1</translation>
     </message>
     <message>
         <source>&quot;%1&quot;, logged at least from %2 to %3</source>
         <translation>“%1”，至少从 %2 到 %3 有记录</translation>
-    </message>
-    <message>
-        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. das-setup deploy --check tests the connection from each node</source>
-        <translation>请将所有 HBase 和 ZooKeeper 主机的名称添加到 DNS 或 hosts 文件。das-setup deploy --check 会从每个节点测试连接</translation>
-    </message>
-    <message>
-        <source>Check address, port and firewall. das-setup deploy --check tests the connection from each node</source>
-        <translation>请检查地址、端口和防火墙。das-setup deploy --check 会从每个节点测试连接</translation>
-    </message>
-    <message>
-        <source>Check the NameNode&apos;s name and port. das-setup deploy --check tests the connection from each node</source>
-        <translation>请检查 NameNode 的名称和端口。das-setup deploy --check 会从每个节点测试连接</translation>
-    </message>
-    <message>
-        <source>Read the SQL message in this line. Run das-setup test</source>
-        <translation>请查看此行中的 SQL 消息，并运行 das-setup test</translation>
     </message>
     <message>
         <source>Another deployment has not finished (%1), so the nodes may still change.</source>
@@ -10282,10 +10070,6 @@
         <translation>请停止其服务器并在其主机上卸载该文件夹，然后重新部署</translation>
     </message>
     <message>
-        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Fetch it with `das-setup keys --from-nodes`, then deploy again</source>
-        <translation>%1 错过了密钥或证书的更改，需要密钥库。请用 `das-setup keys --from-nodes` 获取，然后重新部署</translation>
-    </message>
-    <message>
         <source>gets its own ID</source>
         <translation>获得自己的 ID</translation>
     </message>
@@ -10362,24 +10146,12 @@
         <translation>据 %1 记录，集群是以 SSH 用户 %2 部署的</translation>
     </message>
     <message>
-        <source>It is not in the plan, because no other node confirms it.</source>
-        <translation>它未写入方案，因为没有其他节点确认它。</translation>
-    </message>
-    <message>
-        <source>If that is your user, enter it as ssh/user</source>
-        <translation>如果这是您的用户，请将其填入 ssh/user</translation>
-    </message>
-    <message>
         <source>These nodes could not confirm the plan: %1</source>
         <translation>以下节点未能确认方案：%1</translation>
     </message>
     <message>
         <source>The plan is the newest one that the other nodes have stored.</source>
         <translation>该方案是其他节点所存储的最新方案。</translation>
-    </message>
-    <message>
-        <source>Check their addresses, and run `das-setup diff` when they respond</source>
-        <translation>请检查它们的地址，并在其响应后运行 `das-setup diff`</translation>
     </message>
     <message>
         <source>The nodes have not all stored the same plan</source>
@@ -10436,10 +10208,6 @@
     <message>
         <source>Will the nodes start?</source>
         <translation>节点能启动吗？</translation>
-    </message>
-    <message>
-        <source>cluster/secureVault: a deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or run `das-setup deploy --local` on each host.</source>
-        <translation>cluster/secureVault：Secure Vault 会在每台主机上询问密钥库密码，通过 SSH 部署不支持它。如果节点已有 Secure Vault，请创建节点包，或在每台主机上运行 `das-setup deploy --local`。</translation>
     </message>
     <message>
         <source>Optional: list single messages</source>
@@ -10598,10 +10366,6 @@
         <translation>请选择 WSO2 的 zip 或新解压的目录。%1 已被部署为节点，其副本会得到该节点的设置</translation>
     </message>
     <message>
-        <source>DAS Setup does not turn Secure Vault on. Deploy without cluster/secureVault, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
-        <translation>DAS Setup 不会启用 Secure Vault。请先在不设置 cluster/secureVault 的情况下部署，在每个节点上运行 WSO2 的 ciphertool.sh，然后导入集群</translation>
-    </message>
-    <message>
         <source>Secure Vault</source>
         <translation>Secure Vault</translation>
     </message>
@@ -10620,14 +10384,6 @@
     <message>
         <source>`das-setup databases` prints that SQL</source>
         <translation>`das-setup databases` 会输出该 SQL</translation>
-    </message>
-    <message>
-        <source>%1 is a standalone server without an address; create a bundle, or deploy into its folder on its host</source>
-        <translation>%1 是没有地址的独立服务器；请创建节点包，或在其主机上部署到其目录</translation>
-    </message>
-    <message>
-        <source>A deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or deploy into the folder on each host.</source>
-        <translation>Secure Vault 会在每台主机上询问密钥库密码，通过 SSH 部署不支持它。如果节点已有 Secure Vault，请创建节点包，或在每台主机上部署到目录。</translation>
     </message>
     <message>
         <source>Firewall administrator</source>
@@ -10706,50 +10462,6 @@
         <translation>信任证书，并填写接收器 URL。</translation>
     </message>
     <message>
-        <source>Enter the keystore password on the Security page</source>
-        <translation>请在“安全”页面输入密钥库密码</translation>
-    </message>
-    <message>
-        <source>A keystore in the PKCS12 format cannot be read without its password; convert it on the Security page</source>
-        <translation>没有密码无法读取 PKCS12 格式的密钥库；请在“安全”页面转换</translation>
-    </message>
-    <message>
-        <source>Enter the password of %1 on the Databases page</source>
-        <translation>请在“数据库”页面输入 %1 的密码</translation>
-    </message>
-    <message>
-        <source>Give the cluster its own key pair on the Security page</source>
-        <translation>请在“安全”页面为集群配置专用密钥对</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Renew certificate on the Security page</source>
-        <translation>将密钥库填入方案后，在“安全”页面中点击“续期证书”</translation>
-    </message>
-    <message>
-        <source>It keeps its Secure Vault, which the plan does not mention. Import the cluster again</source>
-        <translation>该节点保留其 Secure Vault，但方案中没有注明。请重新导入集群</translation>
-    </message>
-    <message>
-        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Copy it to this computer, then deploy again</source>
-        <translation>%1 错过了密钥或证书的更改，需要密钥库。请将其复制到本机，然后重新部署</translation>
-    </message>
-    <message>
-        <source>Download or choose its jar on the Review page</source>
-        <translation>请在“审阅”页面下载或选择其 jar</translation>
-    </message>
-    <message>
-        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them.</source>
-        <translation>方案会用共享注册表替换本地注册表。曾在没有共享注册表的情况下运行过的服务器会因此删除其仪表板和设置，且无法通过撤销还原。</translation>
-    </message>
-    <message>
-        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect.</source>
-        <translation>节点将失去现有密钥并获得另一个密钥。仅信任当前证书的发布端将无法再连接。</translation>
-    </message>
-    <message>
-        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers</source>
-        <translation>%1 未重启，因为期间须由 %2 接管，但无法确认其正在运行。请先启动该节点，或停止并启动所有服务器</translation>
-    </message>
-    <message>
         <source>%1: a deployment would write &quot;%2&quot;</source>
         <translation>%1：部署将写入“%2”</translation>
     </message>
@@ -10758,28 +10470,8 @@
         <translation>%1：部署会将“%2”改为“%3”</translation>
     </message>
     <message>
-        <source>DAS Setup does not turn Secure Vault on. Deploy without it, run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
-        <translation>DAS Setup 不会启用 Secure Vault。请先在不使用它的情况下部署，在每个节点上运行 WSO2 的 ciphertool.sh，然后导入集群</translation>
-    </message>
-    <message>
-        <source>Download %1</source>
-        <translation>请下载 %1</translation>
-    </message>
-    <message>
-        <source>Download them</source>
-        <translation>请下载这些文件</translation>
-    </message>
-    <message>
-        <source>With the keystore in the plan, click Convert to JKS on the Security page</source>
-        <translation>将密钥库填入方案后，在“安全”页面中点击“转换为 JKS”</translation>
-    </message>
-    <message>
         <source>Generate a password</source>
         <translation>生成密码</translation>
-    </message>
-    <message>
-        <source>Anyone can sign in to the management console, unless you supply another password with every deployment.</source>
-        <translation>除非每次部署都提供另一个密码，否则任何人都能登录管理控制台。</translation>
     </message>
     <message>
         <source>Enter their IP addresses under Host names</source>
@@ -11044,70 +10736,6 @@
         <translation>无法登录</translation>
     </message>
     <message>
-        <source>Click Review and deploy on a page with settings, which compares the nodes&apos; files with the plan</source>
-        <translation>请在任一设置页面点击“审阅并部署”，以比较节点的文件与方案</translation>
-    </message>
-    <message>
-        <source>Deploy the cluster again. Its review names any line that you must add yourself</source>
-        <translation>请重新部署集群。审阅会指出需要您自行添加的行</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Databases page, which names the cause</source>
-        <translation>请在“数据库”页面测试连接，测试会指出原因</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Databases page. If it passes after a switchover of the database, restart the server</source>
-        <translation>请在“数据库”页面测试连接。如果数据库切换后测试通过，请重启服务器</translation>
-    </message>
-    <message>
-        <source>Create the database on the Databases page</source>
-        <translation>请在“数据库”页面创建该数据库</translation>
-    </message>
-    <message>
-        <source>Drop the database, then create it on the Databases page, which adds the keys</source>
-        <translation>请删除该数据库，然后在“数据库”页面重新创建，届时会添加主键</translation>
-    </message>
-    <message>
-        <source>Check names, ports and firewalls. Check hosts on the Nodes page tests the connection from each node</source>
-        <translation>请检查名称、端口和防火墙。“节点”页面的“检查主机”会从每个节点测试连接</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Synchronizer page, which checks the user&apos;s permissions</source>
-        <translation>请在“同步器”页面测试连接，测试会检查用户的权限</translation>
-    </message>
-    <message>
-        <source>Free the node&apos;s cluster port, deploy again, and restart the node</source>
-        <translation>请释放节点的集群端口，重新部署，然后重启节点</translation>
-    </message>
-    <message>
-        <source>Open the cluster port in both directions, and deploy again. If the parts do not merge, restart the smaller one</source>
-        <translation>请双向开放集群端口并重新部署。如果各部分没有合并，请重启较小的部分</translation>
-    </message>
-    <message>
-        <source>Restart the server</source>
-        <translation>请重启服务器</translation>
-    </message>
-    <message>
-        <source>Start the node, or check where log4j.properties sends the log</source>
-        <translation>请启动节点，或检查 log4j.properties 将日志写到何处</translation>
-    </message>
-    <message>
-        <source>Renew or replace the certificate on the Security page, then deploy</source>
-        <translation>请在“安全”页面续订或替换证书，然后部署</translation>
-    </message>
-    <message>
-        <source>Copy the keystore to this computer</source>
-        <translation>请将密钥库复制到本机</translation>
-    </message>
-    <message>
-        <source>Check their addresses, and review the cluster when they respond</source>
-        <translation>请检查它们的地址，并在它们响应后审阅集群</translation>
-    </message>
-    <message>
-        <source>Enter the days to keep events on the Event store page</source>
-        <translation>请在“事件存储”页面输入事件保留天数</translation>
-    </message>
-    <message>
         <source>Use this jump host</source>
         <translation>使用此跳板机</translation>
     </message>
@@ -11118,10 +10746,6 @@
     <message>
         <source>Give the cluster its own key pair</source>
         <translation>为集群配置专用密钥对</translation>
-    </message>
-    <message>
-        <source>Choose the whole installation folder</source>
-        <translation>请选择完整的安装目录</translation>
     </message>
     <message>
         <source>Nothing is left to do. The test found all of them.</source>
@@ -11220,10 +10844,6 @@
     <message>
         <source>Searches can miss the events %1</source>
         <translation>搜索可能遗漏%1的事件</translation>
-    </message>
-    <message>
-        <source>When all indexers run, index them again: das-setup reindex</source>
-        <translation>所有索引器都在运行后，请重新索引：das-setup reindex</translation>
     </message>
     <message>
         <source>This happened while the server stopped. %1</source>
@@ -11384,14 +11004,6 @@
         <translation>搜索可能遗漏%1的事件。%2。</translation>
     </message>
     <message>
-        <source>To index them later, run: das-setup reindex</source>
-        <translation>若要稍后索引，请运行：das-setup reindex</translation>
-    </message>
-    <message>
-        <source>To index them later, click Index again on the Cluster page.</source>
-        <translation>若要稍后索引，请在“集群”页面点击“重新索引”。</translation>
-    </message>
-    <message>
         <source>At the end, the events that searches could miss are indexed again.</source>
         <translation>最后会重新索引搜索可能遗漏的事件。</translation>
     </message>
@@ -11440,10 +11052,6 @@
         <translation>表</translation>
     </message>
     <message>
-        <source>When all indexers run, click Index again on the Cluster page</source>
-        <translation>所有索引器都在运行后，请在“集群”页面点击“重新索引”</translation>
-    </message>
-    <message>
         <source>A datasource could not be loaded</source>
         <translation>无法加载某个数据源</translation>
     </message>
@@ -11454,10 +11062,6 @@
     <message>
         <source>Another running server holds the index, so new events are not indexed</source>
         <translation>另一个正在运行的服务器占用了索引，因此新事件不会被索引</translation>
-    </message>
-    <message>
-        <source>Check that all indexers run, then index those events again: das-setup reindex</source>
-        <translation>请确认所有索引器都在运行，然后重新索引这些事件：das-setup reindex</translation>
     </message>
     <message>
         <source>Check that the event store runs, and read the cause below this line</source>
@@ -11668,14 +11272,6 @@
         <translation>连接池设置</translation>
     </message>
     <message>
-        <source>To download %1 (%2), add --fetch-jars when you deploy or create bundles</source>
-        <translation>要下载 %1（%2），请在部署或创建节点包时加上 --fetch-jars</translation>
-    </message>
-    <message>
-        <source>To download them, add --fetch-jars when you deploy or create bundles</source>
-        <translation>要下载它们，请在部署或创建节点包时加上 --fetch-jars</translation>
-    </message>
-    <message>
         <source>They would be written into the nodes&apos; files and into the certificate.</source>
         <translation>它们会被写入节点的文件和证书。</translation>
     </message>
@@ -11736,10 +11332,6 @@
         <translation>在 %1 中，波兰语或中文名称可能使所有统计停止，仅大小写不同的名称会相互覆盖计数</translation>
     </message>
     <message>
-        <source>Convert its tables with the SQL statements that das-setup test --json prints as “conversion”. The troubleshooting guide explains the steps</source>
-        <translation>请使用 das-setup test --json 在“conversion”中输出的 SQL 语句转换其表。故障排除指南说明了步骤</translation>
-    </message>
-    <message>
         <source>The JDBC driver may replace Polish or Chinese letters with question marks in %1</source>
         <translation>JDBC 驱动可能会把 %1 中的波兰语或中文字符替换为问号</translation>
     </message>
@@ -11756,16 +11348,8 @@
         <translation>某个汇总表无法存储一个名称的字符，因此其脚本每次运行都会失败</translation>
     </message>
     <message>
-        <source>Convert the table to the character set binary. For API Manager&apos;s statistics, das-setup test gives the statements</source>
-        <translation>请将该表转换为字符集 binary。对于 API Manager 的统计，das-setup test 会给出语句</translation>
-    </message>
-    <message>
         <source>Drop the database and create it with CHARACTER SET binary. Its tables appear after some minutes</source>
         <translation>请删除该数据库，并用 CHARACTER SET binary 重新创建。其表会在几分钟后出现</translation>
-    </message>
-    <message>
-        <source>Grant that user read, write and create on the namespace default, then restart the server. das-setup test prints the grant</source>
-        <translation>请授予该用户对命名空间 default 的读取、写入和创建权限，然后重启服务器。das-setup test 会输出授权命令</translation>
     </message>
     <message>
         <source>HBase has access control, and refuses the server&apos;s user</source>
@@ -11794,10 +11378,6 @@
     <message>
         <source>For the same reason</source>
         <translation>原因同上</translation>
-    </message>
-    <message>
-        <source>Test the connection on the Event store page, which names the grant. Then restart the server</source>
-        <translation>请在“事件存储”页面测试连接，它会给出授权命令。然后重启服务器</translation>
     </message>
     <message>
         <source>Start that DataNode. Then restart HBase&apos;s region servers, which can keep refusing events, and its master if that has stopped</source>
@@ -11876,14 +11456,6 @@
         <translation>各节点的 %1 取值将不同（%2）。</translation>
     </message>
     <message>
-        <source>To give all nodes the same password, deploy once with the current one in --secrets FILE.</source>
-        <translation>要使所有节点的密码一致，请在 --secrets FILE 中提供当前密码并部署一次。</translation>
-    </message>
-    <message>
-        <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page.</source>
-        <translation>要使所有节点的密码一致，请输入当前密码并部署。管理员密码请在“安全”页面输入，其他密码请通过“审阅”页面的“更改密码”输入。</translation>
-    </message>
-    <message>
         <source>DAS Setup passes only known characters to ssh and sudo.</source>
         <translation>DAS Setup 只向 ssh 和 sudo 传递已知字符。</translation>
     </message>
@@ -11906,14 +11478,6 @@
     <message>
         <source>USER@HOST of a node, the installation folders of all nodes or unpacked copies of their configuration, or their parent folder</source>
         <translation>某个节点的 USER@HOST，所有节点的安装目录或其配置的解压副本，或它们的上级目录</translation>
-    </message>
-    <message>
-        <source>The files of the imported node %1 are not on this computer. Use SSH, or enter an unpacked copy of its configuration as its &quot;localFolder&quot;</source>
-        <translation>导入的节点 %1 的文件不在本机上。请使用 SSH，或将其配置的解压副本填为它的 &quot;localFolder&quot;</translation>
-    </message>
-    <message>
-        <source>The files of the imported node %1 are not on this computer. Deploy over SSH, or choose an unpacked copy of its configuration under &quot;Into DAS_HOME folders&quot;</source>
-        <translation>导入的节点 %1 的文件不在本机上。请通过 SSH 部署，或在“写入 DAS_HOME 文件夹”下选择其配置的解压副本</translation>
     </message>
     <message>
         <source>%1 takes the settings of %2, whose files are not on this computer; deploy over SSH, or import a copy of the configuration of %2</source>
@@ -11944,28 +11508,12 @@
         <translation>只检查了方案本身的值，未检查 %1 的文件</translation>
     </message>
     <message>
-        <source>Compare the plan with the nodes: `das-setup diff`</source>
-        <translation>请将方案与节点比较：`das-setup diff`</translation>
-    </message>
-    <message>
-        <source>Compare the plan with the nodes on the Review page</source>
-        <translation>请在“审阅”页面将方案与节点比较</translation>
-    </message>
-    <message>
         <source>Use the original pack. To change installed nodes, import them</source>
         <translation>请使用原始产品包。要更改已安装的节点，请导入它们</translation>
     </message>
     <message>
         <source>Compared with copies of the nodes&apos; configuration. The nodes were not asked.</source>
         <translation>已与节点配置的副本比较。未查询节点。</translation>
-    </message>
-    <message>
-        <source>This is only a copy of the configuration of %1. Create bundles, deploy over SSH, or enter its installation folder as its &quot;localFolder&quot;</source>
-        <translation>这只是 %1 的配置副本。请创建节点包，或通过 SSH 部署。也可以将其安装文件夹填写为 &quot;localFolder&quot;</translation>
-    </message>
-    <message>
-        <source>This is only a copy of the configuration of %1. Create bundles, or deploy over SSH</source>
-        <translation>这只是 %1 的配置副本。请创建节点包，或通过 SSH 部署</translation>
     </message>
     <message>
         <source>The bundle of an imported node changes its present installation. To install a node anew, remove &quot;importedFrom&quot;, &quot;imported&quot; and &quot;localFolder&quot; from its entry, and name another node in &quot;like&quot;.</source>
@@ -12288,14 +11836,6 @@
         <translation>请部署方案。如果节点已有该方案，请从服务器的环境和启动命令中移除其他所有 -Duser.timezone。然后停止所有服务器，再重新启动</translation>
     </message>
     <message>
-        <source>Set cluster/timeZone in the plan, or give all hosts one time zone</source>
-        <translation>请在方案中设置 cluster/timeZone，或为所有主机设置同一时区</translation>
-    </message>
-    <message>
-        <source>Enter a time zone on the Nodes page, or give all hosts one time zone</source>
-        <translation>请在“节点”页面输入时区，或为所有主机设置同一时区</translation>
-    </message>
-    <message>
         <source>The time zone is %1 on %2, but %3 on %4</source>
         <translation>%2 上的时区是 %1，而 %4 上是 %3</translation>
     </message>
@@ -12456,14 +11996,6 @@
         <translation>需要集群的密钥库，但它不在此计算机上。请向其创建者索取该文件及其密码，并将文件复制到 %1。如果可以通过 SSH 访问，`das-setup keys --from-nodes` 可获取两者</translation>
     </message>
     <message>
-        <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1</source>
-        <translation>需要集群的密钥库，但它不在此计算机上。请向其创建者索取该文件及其密码，并将文件复制到 %1</translation>
-    </message>
-    <message>
-        <source>Renew it with the same key: with the keystore in the plan, run `das-setup keys --renew` and deploy</source>
-        <translation>请用同一密钥续期：将密钥库填入方案后，运行 `das-setup keys --renew` 并部署</translation>
-    </message>
-    <message>
         <source>The folders %1 and %2 can still have passwords of Secure Vault in plain text. Delete both, and any earlier bundles. The earlier deployments can then no longer be undone</source>
         <translation>文件夹 %1 和 %2 中可能仍有 Secure Vault 密码的明文。请删除这两个文件夹以及以前的所有节点包。此后将无法再撤销以前的部署</translation>
     </message>
@@ -12514,14 +12046,6 @@
     <message>
         <source>These nodes have no backup of the last deployment: %1. The undo therefore takes back all deployments, and restores the original files. To take back less, deploy an earlier plan instead.</source>
         <translation>以下节点没有上次部署的备份：%1。因此，此操作会撤销所有部署并还原原始文件。要缩小撤销范围，请改为部署较早的方案。</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster. To save the key first, run `das-setup keys --from-nodes`.</source>
-        <translation>此操作会撤销至少一个节点的首次部署。该节点将失去 DAS Setup 写入的设置、密码和密钥。如果它是根据产品包搭建的，则会退出集群。要先保存密钥，请运行 `das-setup keys --from-nodes`。</translation>
-    </message>
-    <message>
-        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster.</source>
-        <translation>此操作会撤销至少一个节点的首次部署。该节点将失去 DAS Setup 写入的设置、密码和密钥。如果它是根据产品包搭建的，则会退出集群。</translation>
     </message>
     <message>
         <source>Undo the first deployment of these nodes?</source>
@@ -12852,14 +12376,6 @@
         <translation>撤销：%1</translation>
     </message>
     <message>
-        <source>Use a supported pattern</source>
-        <translation>请使用支持的模式</translation>
-    </message>
-    <message>
-        <source>On the Nodes page, let each new node take the settings of a running node</source>
-        <translation>请在“节点”页面让每个新节点沿用某个运行中节点的设置</translation>
-    </message>
-    <message>
         <source>%1 is not a NameNode: %2</source>
         <translation>%1 不是 NameNode：%2</translation>
     </message>
@@ -12926,6 +12442,290 @@
     <message>
         <source>Prints a log to the standard error output</source>
         <translation>将日志输出到标准错误</translation>
+    </message>
+    <message>
+        <source>a plan cannot contain a password; remove it, and enter it in the window, or use --secrets FILE or the environment</source>
+        <translation>方案不能包含密码；请将其删除并在窗口中输入，或使用 --secrets FILE 或环境变量</translation>
+    </message>
+    <message>
+        <source>Enter a datasource; the Review page and `das-setup diff` show where</source>
+        <translation>请填入数据源；“审阅”页面和 `das-setup diff` 会显示位置</translation>
+    </message>
+    <message>
+        <source>Add the mount; the Review page and `das-setup diff` show it</source>
+        <translation>请添加该挂载；“审阅”页面和 `das-setup diff` 会显示它</translation>
+    </message>
+    <message>
+        <source>List the tables in purge-include-tables, or enter the days to keep events on the Event store page (eventStore.keepDays in the plan file)</source>
+        <translation>请在 purge-include-tables 中列出表，或在“事件存储”页面输入事件保留天数（方案文件中的 eventStore.keepDays）</translation>
+    </message>
+    <message>
+        <source>Enter the days to keep events on the Event store page (eventStore.keepDays in the plan file). That purges only the tables of raw events</source>
+        <translation>请在“事件存储”页面输入事件保留天数（方案文件中的 eventStore.keepDays）。这样只清除原始事件表</translation>
+    </message>
+    <message>
+        <source>Choose the whole installation folder. To import only some configuration files, name the product: das-setup import --product ID</source>
+        <translation>请选择完整的安装目录。要只导入部分配置文件，请指定产品：das-setup import --product ID</translation>
+    </message>
+    <message>
+        <source>Review the change: open the Review page, or run `das-setup diff`</source>
+        <translation>请审阅此更改：打开“审阅”页面，或运行 `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because only the nodes have named it. Use it only if you trust that host (ssh/jumpHost in the plan file).</source>
+        <translation>它不在方案中，因为只有节点提到了它。请仅在信任该主机时使用它（方案文件中的 ssh/jumpHost）。</translation>
+    </message>
+    <message>
+        <source>It is not in the plan, because no other node confirms it. Use it only if that is your user (ssh/user in the plan file).</source>
+        <translation>它未写入方案，因为没有其他节点确认它。请仅在这是您的用户时使用它（方案文件中的 ssh/user）。</translation>
+    </message>
+    <message>
+        <source>Check their addresses. When they respond, open the Review page, or run `das-setup diff`</source>
+        <translation>请检查它们的地址。在其响应后，打开“审阅”页面，或运行 `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Review the differences: open the Review page, or run `das-setup diff`</source>
+        <translation>请审阅差异：打开“审阅”页面，或运行 `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Add the driver&apos;s jar to the plan, or download it on the Review page or with --fetch-jars</source>
+        <translation>请将驱动的 jar 添加到方案，或在“审阅”页面或用 --fetch-jars 下载</translation>
+    </message>
+    <message>
+        <source>%1 is a standalone server without an address; create a bundle, or deploy into its folder on its host (`das-setup deploy --local`)</source>
+        <translation>%1 是没有地址的独立服务器；请创建节点包，或在其主机上部署到其目录（`das-setup deploy --local`）</translation>
+    </message>
+    <message>
+        <source>A deployment over SSH does not support Secure Vault, which asks for the keystore password on each host. If the nodes have a vault, create bundles, or deploy into the folder on each host (`das-setup deploy --local`).</source>
+        <translation>Secure Vault 会在每台主机上询问密钥库密码，通过 SSH 部署不支持它。如果节点已有 Secure Vault，请创建节点包，或在每台主机上部署到目录（`das-setup deploy --local`）。</translation>
+    </message>
+    <message>
+        <source>To index them later, click Index again on the Cluster page, or run `das-setup reindex`.</source>
+        <translation>若要稍后索引，请在“集群”页面点击“重新索引”，或运行 `das-setup reindex`。</translation>
+    </message>
+    <message>
+        <source>%1 was not restarted, because %2 has to take over in the meantime and is not known to be running. Start that node first, or stop and start all servers (`das-setup stop`, `das-setup start`)</source>
+        <translation>%1 未重启，因为期间须由 %2 接管，但无法确认其正在运行。请先启动该节点，或停止并启动所有服务器（`das-setup stop`, `das-setup start`）</translation>
+    </message>
+    <message>
+        <source>Open the cluster port in both directions, and compare the members (on the Review page, or with `das-setup diff`). If the parts do not merge, restart the smaller one</source>
+        <translation>请双向开放集群端口，并比较成员（在“审阅”页面，或用 `das-setup diff`）。如果各部分未合并，请重启较小的部分</translation>
+    </message>
+    <message>
+        <source>Compare the node&apos;s files with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>请将节点的文件与方案比较：打开“审阅”页面，或运行 `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>When all indexers run, click Index again on the Cluster page, or run `das-setup reindex`</source>
+        <translation>所有索引器都在运行后，请在“集群”页面点击“重新索引”，或运行 `das-setup reindex`</translation>
+    </message>
+    <message>
+        <source>Free port %1, compare axis2.xml with the plan (on the Review page, or with `das-setup diff`), then restart the node</source>
+        <translation>请释放端口 %1，将 axis2.xml 与方案比较（在“审阅”页面，或用 `das-setup diff`），然后重启节点</translation>
+    </message>
+    <message>
+        <source>Compare domain, addresses and members (on the Review page, or with `das-setup diff`). Open the cluster port in both directions</source>
+        <translation>请比较集群域、地址和成员（在“审阅”页面，或用 `das-setup diff`），并双向开放集群端口</translation>
+    </message>
+    <message>
+        <source>Compare event-processor.xml with the plan (on the Review page, or with `das-setup diff`), and find errors above this line</source>
+        <translation>请将 event-processor.xml 与方案比较（在“审阅”页面，或用 `das-setup diff`），并查找此行之前的错误</translation>
+    </message>
+    <message>
+        <source>Set AutoCommit to false on this node: deploy the plan again</source>
+        <translation>请在此节点上将 AutoCommit 设为 false：请重新部署方案</translation>
+    </message>
+    <message>
+        <source>Start the node, or check where log4j.properties sends the log. On the command line, choose its log with --logs %1=FILE</source>
+        <translation>请启动节点，或检查 log4j.properties 将日志写到何处。在命令行中，请用 --logs %1=FILE 指定其日志</translation>
+    </message>
+    <message>
+        <source>Restart the server (`das-setup start`)</source>
+        <translation>请重启服务器（`das-setup start`）</translation>
+    </message>
+    <message>
+        <source>Enter a time zone on the Nodes page (cluster/timeZone in the plan file), or give all hosts one time zone</source>
+        <translation>请在“节点”页面输入时区（方案文件中的 cluster/timeZone），或为所有主机设置同一时区</translation>
+    </message>
+    <message>
+        <source>This is only a copy of the configuration of %1. Create bundles, deploy over SSH, or choose its installation folder under &quot;Into DAS_HOME folders&quot; (&quot;localFolder&quot; in the plan file)</source>
+        <translation>这只是 %1 的配置副本。请创建节点包、通过 SSH 部署，或在“写入 DAS_HOME 文件夹”下选择其安装文件夹（方案文件中的 &quot;localFolder&quot;）</translation>
+    </message>
+    <message>
+        <source>The files of the imported node %1 are not on this computer. Deploy over SSH, or choose an unpacked copy of its configuration under &quot;Into DAS_HOME folders&quot; (&quot;localFolder&quot; in the plan file)</source>
+        <translation>导入的节点 %1 的文件不在本机上。请通过 SSH 部署，或在“写入 DAS_HOME 文件夹”下选择其配置的解压副本（方案文件中的 &quot;localFolder&quot;）</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Enter the keystore password on the Security page, or use --secrets FILE</source>
+        <translation>缺少 %1。请在“安全”页面输入密钥库密码，或使用 --secrets FILE</translation>
+    </message>
+    <message>
+        <source>A keystore in the PKCS12 format cannot be read without its password; convert it on the Security page, or run `das-setup keys`</source>
+        <translation>没有密码无法读取 PKCS12 格式的密钥库；请在“安全”页面转换，或运行 `das-setup keys`</translation>
+    </message>
+    <message>
+        <source>%1 is missing. Enter this password in the window, or use --secrets FILE</source>
+        <translation>缺少 %1。请在窗口中输入此密码，或使用 --secrets FILE</translation>
+    </message>
+    <message>
+        <source>To give all nodes the same password, enter the current one and deploy. Enter the administrator&apos;s on the Security page, and any other under &quot;Change password&quot; on the Review page. On the command line, use --secrets FILE.</source>
+        <translation>要使所有节点的密码一致，请输入当前密码并部署。管理员密码请在“安全”页面输入，其他密码请通过“审阅”页面的“更改密码”输入。在命令行中，请使用 --secrets FILE。</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not turn Secure Vault on. Deploy without it (cluster/secureVault in the plan file), run WSO2&apos;s ciphertool.sh on each node, and then import the cluster</source>
+        <translation>DAS Setup 不会启用 Secure Vault。请先在不使用它（方案文件中的 cluster/secureVault）的情况下部署，在每个节点上运行 WSO2 的 ciphertool.sh，然后导入集群</translation>
+    </message>
+    <message>
+        <source>Renew it with the same key: with the keystore in the plan, click Renew certificate on the Security page, or run `das-setup keys --renew`. Then deploy</source>
+        <translation>请用同一密钥续期：将密钥库填入方案后，在“安全”页面中点击“续期证书”，或运行 `das-setup keys --renew`。然后部署</translation>
+    </message>
+    <message>
+        <source>Give the cluster its own key pair on the Security page, or run `das-setup keys`</source>
+        <translation>请在“安全”页面为集群配置专用密钥对，或运行 `das-setup keys`</translation>
+    </message>
+    <message>
+        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. To keep them, remove registry/mount from the plan file.</source>
+        <translation>方案会用共享注册表替换本地注册表。曾在没有共享注册表的情况下运行过的服务器会因此删除其仪表板和设置，且无法通过撤销还原。要保留它们，请从方案文件中删除 registry/mount。</translation>
+    </message>
+    <message>
+        <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the key first, copy the keystore from a node, or run `das-setup keys --from-nodes`.</source>
+        <translation>节点将失去现有密钥并获得另一个密钥。仅信任当前证书的发布端将无法再连接。要先保存密钥，请从某个节点复制密钥库，或运行 `das-setup keys --from-nodes`。</translation>
+    </message>
+    <message>
+        <source>This undoes the first deployment of at least one node. That node loses the settings, the passwords and the key that DAS Setup wrote. If it was set up from the product pack, it leaves the cluster. To save the key first, copy the keystore from a node, or run `das-setup keys --from-nodes`.</source>
+        <translation>此操作会撤销至少一个节点的首次部署。该节点将失去 DAS Setup 写入的设置、密码和密钥。如果它是根据产品包搭建的，则会退出集群。要先保存密钥，请从某个节点复制密钥库，或运行 `das-setup keys --from-nodes`。</translation>
+    </message>
+    <message>
+        <source>Use a supported pattern (%1)</source>
+        <translation>请使用支持的模式（%1）</translation>
+    </message>
+    <message>
+        <source>To download %1 (%2), click Download on the Review page, or add --fetch-jars when you deploy or create bundles</source>
+        <translation>要下载 %1（%2），请在“审阅”页面点击“下载”，或在部署或创建节点包时加上 --fetch-jars</translation>
+    </message>
+    <message>
+        <source>To download them, click Download on the Review page, or add --fetch-jars when you deploy or create bundles</source>
+        <translation>要下载它们，请在“审阅”页面点击“下载”，或在部署或创建节点包时加上 --fetch-jars</translation>
+    </message>
+    <message>
+        <source>Copy the keystore to this computer, or run `das-setup keys --from-nodes`</source>
+        <translation>请将密钥库复制到本机，或运行 `das-setup keys --from-nodes`</translation>
+    </message>
+    <message>
+        <source>With the keystore in the plan, click Convert to JKS on the Security page, or run `das-setup keys`</source>
+        <translation>将密钥库填入方案后，在“安全”页面中点击“转换为 JKS”，或运行 `das-setup keys`</translation>
+    </message>
+    <message>
+        <source>Compare the plan with the nodes on the Review page, or run `das-setup diff`</source>
+        <translation>请在“审阅”页面将方案与节点比较，或运行 `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>On the Nodes page, let each new node take the settings of a running node (&quot;like&quot; in the plan file)</source>
+        <translation>请在“节点”页面让每个新节点沿用某个运行中节点的设置（方案文件中的 &quot;like&quot;）</translation>
+    </message>
+    <message>
+        <source>Anyone can sign in to the management console, unless you supply another password with every deployment. In the plan file, set security/ownAdminLogin, so that a password is generated.</source>
+        <translation>除非每次部署都提供另一个密码，否则任何人都能登录管理控制台。请在方案文件中设置 security/ownAdminLogin，以生成密码。</translation>
+    </message>
+    <message>
+        <source>Keys in the plan file: %1</source>
+        <translation>方案文件中的键：%1</translation>
+    </message>
+    <message>
+        <source>%1 has missed a change of the key or the certificate, and needs the keystore. Copy it to this computer, or run `das-setup keys --from-nodes`. Then deploy again</source>
+        <translation>%1 错过了密钥或证书的更改，需要密钥库。请将其复制到本机，或运行 `das-setup keys --from-nodes`。然后重新部署</translation>
+    </message>
+    <message>
+        <source>Convert its tables as the troubleshooting guide explains. The command das-setup test --json prints the SQL statements as “conversion”</source>
+        <translation>请按照故障排除指南转换其表。命令 das-setup test --json 会在“conversion”中输出 SQL 语句</translation>
+    </message>
+    <message>
+        <source>Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>请将所有 HBase 和 ZooKeeper 主机的名称添加到 DNS 或 hosts 文件。“节点”页面的“检查主机”或 `das-setup deploy --check` 会从每个节点测试连接</translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>请检查地址、端口和防火墙。“节点”页面的“检查主机”或 `das-setup deploy --check` 会从每个节点测试连接</translation>
+    </message>
+    <message>
+        <source>Check that all indexers run, then index those events again: click Index again on the Cluster page, or run `das-setup reindex`</source>
+        <translation>请确认所有索引器都在运行，然后重新索引这些事件：在“集群”页面点击“重新索引”，或运行 `das-setup reindex`</translation>
+    </message>
+    <message>
+        <source>Check the NameNode&apos;s name and port. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>请检查 NameNode 的名称和端口。“节点”页面的“检查主机”或 `das-setup deploy --check` 会从每个节点测试连接</translation>
+    </message>
+    <message>
+        <source>Check the user&apos;s permission to commit: test the connection on the Synchronizer page, or run `das-setup test`</source>
+        <translation>请检查该用户的提交权限：在“同步器”页面测试连接，或运行 `das-setup test`</translation>
+    </message>
+    <message>
+        <source>Compare DeploymentSynchronizer in carbon.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>请将 carbon.xml 中的 DeploymentSynchronizer 与方案比较：打开“审阅”页面，或运行 `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare analytics-config.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>请将 analytics-config.xml 与方案比较：打开“审阅”页面，或运行 `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare it with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>请将其与方案比较：打开“审阅”页面，或运行 `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Compare registry.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>请将 registry.xml 与方案比较：打开“审阅”页面，或运行 `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Convert the table to the character set binary. For API Manager&apos;s statistics, test the connection (on the Databases page, or with `das-setup test`), which explains how</source>
+        <translation>请将该表转换为字符集 binary。对于 API Manager 的统计，请测试连接（在“数据库”页面，或用 `das-setup test`），测试会说明方法</translation>
+    </message>
+    <message>
+        <source>Create the database on the Databases page, or run `das-setup databases`</source>
+        <translation>请在“数据库”页面创建该数据库，或运行 `das-setup databases`</translation>
+    </message>
+    <message>
+        <source>Deploy the plan again</source>
+        <translation>请重新部署方案</translation>
+    </message>
+    <message>
+        <source>Deploy the plan again. For an imported cluster, the Review page and `das-setup diff` name the line to add to spark-defaults.conf</source>
+        <translation>请重新部署方案。对于导入的集群，“审阅”页面和 `das-setup diff` 会给出需要加入 spark-defaults.conf 的行</translation>
+    </message>
+    <message>
+        <source>Drop the database, then create it on the Databases page, or run `das-setup databases --create --tables`. That adds the keys</source>
+        <translation>请删除该数据库，然后在“数据库”页面重新创建，或运行 `das-setup databases --create --tables`。这会添加主键</translation>
+    </message>
+    <message>
+        <source>Find datasource errors above this line. Compare stats-datasources.xml with the plan: open the Review page, or run `das-setup diff`</source>
+        <translation>请查找此行之前的数据源错误，并将 stats-datasources.xml 与方案比较：打开“审阅”页面，或运行 `das-setup diff`</translation>
+    </message>
+    <message>
+        <source>Grant that user read, write and create on the namespace default, then restart the server. The connection test (on the Event store page, or with `das-setup test`) names the grant</source>
+        <translation>请授予该用户对命名空间 default 的读取、写入和创建权限，然后重启服务器。连接测试（在“事件存储”页面，或用 `das-setup test`）会给出授权命令</translation>
+    </message>
+    <message>
+        <source>Read the SQL message in this line. Test the connection (on the Databases page, or with `das-setup test`)</source>
+        <translation>请查看此行中的 SQL 消息。请测试连接（在“数据库”页面，或用 `das-setup test`）</translation>
+    </message>
+    <message>
+        <source>Set localMemberHost to the node&apos;s address: deploy the plan again</source>
+        <translation>请将 localMemberHost 设为节点的地址：请重新部署方案</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`), which checks the privileges and the server&apos;s settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file</source>
+        <translation>请测试连接（在“数据库”页面，或用 `das-setup test`），以检查权限和服务器设置。如果数据库切换后测试通过，请重启服务器，因为其连接池仍在使用旧主库。否则请将 rdbms-config.xml 与原始文件比较</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`), which names the setting that is needed</source>
+        <translation>请测试连接（在“数据库”页面，或用 `das-setup test`），它会指出所需的设置</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`), which names the tables and the statement that corrects them</source>
+        <translation>请测试连接（在“数据库”页面，或用 `das-setup test`），它会指出相关的表以及用于修正的语句</translation>
+    </message>
+    <message>
+        <source>Test the connection (on the Databases page, or with `das-setup test`). Compare the datasource with cipher-text.properties</source>
+        <translation>请测试连接（在“数据库”页面，或用 `das-setup test`），并将数据源与 cipher-text.properties 比较</translation>
     </message>
 </context>
 <context>

@@ -41,6 +41,7 @@ add_library(das_wizard_setup STATIC
     frame/session/connectionproblems.cpp
     frame/session/connectiontests.cpp
     frame/session/deploymentstate.cpp
+    frame/session/fixinwindow.cpp
     frame/session/folderscanner.cpp
     frame/session/generatedpasswords.cpp
     frame/session/planrecovery.cpp
@@ -50,7 +51,6 @@ add_library(das_wizard_setup STATIC
     frame/session/sandboxrun.cpp
     frame/session/sessioninput.cpp
     frame/session/startplan.cpp
-    frame/session/windowremedies.cpp
     frame/steps/stepmodel.cpp
     frame/steps/stepnames.cpp
     frame/steps/stepstatus.cpp
@@ -171,7 +171,6 @@ target_sources(das_wizard_setup PRIVATE screenreader.moc)
 add_library(das_wizard_operate STATIC
     operate/cluster/clusterpage.cpp
     operate/cluster/clusterpanel.cpp
-    operate/cluster/clusterremedies.cpp
     operate/cluster/detailrows.cpp
     operate/cluster/livecluster.cpp
     operate/cluster/verdictbar.cpp

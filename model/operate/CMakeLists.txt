@@ -16,7 +16,7 @@ das_add_model_library(ssh
     ssherrors.cpp
     sshtransport.cpp
 )
-target_link_libraries(das_ssh PUBLIC das_support das_script PRIVATE das_plan das_logs)
+target_link_libraries(das_ssh PUBLIC das_support das_script PRIVATE das_plan)
 
 das_add_model_library(import
     applicationchecks.cpp
@@ -39,7 +39,7 @@ das_add_model_library(import
 )
 target_link_libraries(das_import
     PUBLIC das_support das_plan das_profile das_pack das_change das_ssh das_records
-    PRIVATE das_document das_rules das_script das_logs)
+    PRIVATE das_document das_rules das_script)
 
 das_add_model_library(status
     adminaccess.cpp

@@ -13,8 +13,7 @@
      consequence     The row describes the harm, and not its cause. It is used in addition to the first row that names a cause.
      aborts-start    The server does not complete its start after this event, even if another row names the cause.
      cure            The remedy. A harmless hint has none, and is shown only on request.
-     action          Required if `cure` names a command. The window then shows its own sentence for this action instead.
-                     kActions in model/operate/logs/knownerrors.cpp lists the values.
+                     It suits both programs, so it names the page or button beside any command.
      lost            The error loses events, so it ends when it is no longer logged, and remains as a warning with this text.
 
      Do not add a row whose remedy would only be to read the log. The rows at the end cover such errors.
@@ -63,15 +62,13 @@
     <!-- One value that a table refuses fails every later run of a script (facts: databases, names in statistics). -->
     <error id="statistics.name" about="statistics" until="spark" logger="AnalyticsTask|CarbonAnalyticsProcessorService|SparkAnalyticsExecutor|TaskSetManager|Executor" signs="Incorrect string value"
            means="A summary table cannot store the letters of a name, so every run of its script fails"
-           action="test-database"
-           cure="Convert the table to the character set binary. For API Manager's statistics, das-setup test gives the statements"/>
+           cure="Convert the table to the character set binary. For API Manager's statistics, test the connection (on the Databases page, or with `das-setup test`), which explains how"/>
     <error id="statistics.long-value" about="statistics" until="spark" logger="AnalyticsTask|CarbonAnalyticsProcessorService|SparkAnalyticsExecutor|TaskSetManager|Executor" signs="Data too long for column|value too long for type"
            means="One stored value is too long for a summary table, so every run of its script fails"
            cure="Widen the column with ALTER TABLE. For a long endpoint address in API Manager, it is destination in API_DESTINATION_SUMMARY"/>
     <error id="statistics.missing" about="statistics" signs="Datasource WSO2AM_STATS_DB not found"
            means="API Manager's statistics database is not available to Spark"
-           action="compare"
-           cure="Find datasource errors above this line. Compare stats-datasources.xml with the plan: das-setup diff"/>
+           cure="Find datasource errors above this line. Compare stats-datasources.xml with the plan: open the Review page, or run `das-setup diff`"/>
     <!-- These messages come from database servers and JDBC drivers. In a log, they appear as the
          cause below the error of another component. -->
     <error id="database.embedded-port" about="database" signs="Exception opening port &quot;0&quot;"
@@ -97,12 +94,10 @@
          (facts: databases, primary keys). -->
     <error id="database.group-replication" about="database" signs="does not comply with the requirements by an external plugin"
            means="MySQL's group replication refuses writes to MyISAM tables and to tables without a primary key"
-           action="test-database"
-           cure="Run das-setup test, which names the tables and the statement that corrects them"/>
+           cure="Test the connection (on the Databases page, or with `das-setup test`), which names the tables and the statement that corrects them"/>
     <error id="database.primary-key" about="database" signs="Unable to create or change a table without a primary key|This table type requires a primary key"
            means="The database server refuses tables without a primary key"
-           action="recreate-database"
-           cure="Drop the database, then run das-setup databases --create --tables, which adds the keys"/>
+           cure="Drop the database, then create it on the Databases page, or run `das-setup databases --create --tables`. That adds the keys"/>
     <!-- The event store creates MyISAM tables, which some database servers refuse (facts:
          databases, kinds of table). -->
     <error id="database.myisam" about="database" signs="Storage engine MyISAM is disabled|running with the NO_ENGINE_SUBSTITUTION option"
@@ -118,8 +113,7 @@
            cure="Install tzdata-legacy on the database server, or give this host a time zone with a current name"/>
     <error id="database.startup-parameter" about="database" signs="unsupported startup parameter"
            means="PgBouncer refuses a parameter that the JDBC driver sends when it connects"
-           action="test-database"
-           cure="Run das-setup test, which names the setting that is needed"/>
+           cure="Test the connection (on the Databases page, or with `das-setup test`), which names the setting that is needed"/>
     <!-- The log text of the next entry comes from a user report on GitHub: wso2/analytics-apim#1141. -->
     <error id="database.page-size" about="database" signs="SQLSTATE=54008"
            means="An index is too long for the page size of DB2"
@@ -165,23 +159,19 @@
            cure="Increase max_connections. Each node uses about 50 for each database"/>
     <error id="database.url-options" about="database" signs="Unknown database '" also="=true'"
            means="The JDBC URL is not valid: the &quot;?&quot; before the URL parameters is missing"
-           action="deploy"
-           cure="Deploy the plan again: das-setup deploy --local"/>
+           cure="Deploy the plan again"/>
     <error id="database.unknown" about="database" signs="Unknown database '|FATAL: database &quot;|Cannot open database &quot;"
            means="A database is missing"
-           action="create-database"
-           cure="Create it: das-setup databases"/>
+           cure="Create the database on the Databases page, or run `das-setup databases`"/>
     <error id="database.service" about="database" signs="ORA-12505|ORA-12514"
            means="The service name or SID does not exist on the Oracle server"
            cure="Enter the service name or SID"/>
     <error id="database.denied" about="database" signs="Access denied for user|password authentication failed for user|no pg_hba.conf entry for host|Login failed for user '|ORA-01017|ORA-28000|ORA-28001|FATAL: role &quot;|permission denied for relation|permission denied for table|is not allowed to connect to this M"
            means="Access denied by the database server: wrong user, password or host, or a missing Secure Vault entry"
-           action="test-database"
-           cure="Test the connection with das-setup test. Compare the datasource with cipher-text.properties"/>
+           cure="Test the connection (on the Databases page, or with `das-setup test`). Compare the datasource with cipher-text.properties"/>
     <error id="database.unreachable" about="database" until="database" kind="connection" signs="Communications link failure|No operations allowed after connection closed|terminating connection due to administrator command|PSQLException: This connection has been closed|FATAL: the database system is |SQLServerException: The connection is closed|ORA-01034|Exception: Closed Connection|No more data to read from socket|the postmaster is accepting TCP/IP connections|PSQLException: The connection attempt failed|An I/O error occurred while sending to the backend|The TCP/IP connection to the host|SQLServerException: Connection reset|The Network Adapter could not establish the connection"
            means="The database server cannot be reached from the node"
-           action="check-network"
-           cure="Check address, port and firewall. das-setup deploy --check tests the connection from each node"/>
+           cure="Check address, port and firewall. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node"/>
     <error id="database.driver" about="database" signs="Unable to load class: com.mysql|ClassNotFoundException: com.mysql|ClassNotFoundException: org.postgresql|ClassNotFoundException: oracle.jdbc|ClassNotFoundException: com.microsoft.sqlserver"
            means="The JDBC driver is missing"
            cure="Add the driver's jar, as START-HERE.txt describes, then restart the server"/>
@@ -223,8 +213,7 @@
            cure="Make sure that the DataNodes run, then restart the region servers"/>
     <error id="store.hbase-denied" about="event-store" signs="AccessDeniedException" also="Insufficient permissions"
            means="HBase has access control, and refuses the server's user"
-           action="test-event-store"
-           cure="Grant that user read, write and create on the namespace default, then restart the server. das-setup test prints the grant"/>
+           cure="Grant that user read, write and create on the namespace default, then restart the server. The connection test (on the Event store page, or with `das-setup test`) names the grant"/>
     <error id="store.hdfs-account" about="event-store" signs="Permission denied: user=" also="access=WRITE"
            means="Permission denied by HDFS for the server's user"
            cure="Create the folder /_data with that user as owner. Use the same user on all nodes"/>
@@ -251,32 +240,25 @@
            cure="Use MySQL Connector/J instead of MariaDB Connector/J"/>
     <error id="store.database-lookup" about="event-store" until="database" signs="Error in looking up database type"
            means="The database of a store cannot be reached"
-           action="test-database"
-           cure="Read the SQL message in this line. Run das-setup test"/>
+           cure="Read the SQL message in this line. Test the connection (on the Databases page, or with `das-setup test`)"/>
     <error id="store.hbase-definition" about="event-store" signs="Failed to initialize HBase configuration"
            means="The HBase datasource is not valid"
-           action="compare"
-           cure="Compare it with the plan: das-setup diff"/>
+           cure="Compare it with the plan: open the Review page, or run `das-setup diff`"/>
     <error id="store.hbase" about="event-store" until="event-store" kind="connection" signs="Error establishing connection to HBase instance|Error checking existence of table"
            means="HBase cannot be reached"
-           action="check-network"
-           cure="Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. das-setup deploy --check tests the connection from each node"/>
+           cure="Add the names of all HBase and ZooKeeper hosts to DNS or the hosts file. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node"/>
     <error id="store.hdfs-definition" about="event-store" signs="Failed to initialize HDFS configuration"
            means="The HDFS datasource is not valid"
-           action="compare"
-           cure="Compare it with the plan: das-setup diff"/>
+           cure="Compare it with the plan: open the Review page, or run `das-setup diff`"/>
     <error id="store.hdfs" about="event-store" until="hdfs" kind="connection" signs="Error establishing connection to HDFS instance"
            means="HDFS cannot be reached"
-           action="check-network"
-           cure="Check the NameNode's name and port. das-setup deploy --check tests the connection from each node"/>
+           cure="Check the NameNode's name and port. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node"/>
     <error id="store.class" about="event-store" signs="Error in creating analytics record store with name"
            means="A record store could not be created"
-           action="compare"
-           cure="Compare analytics-config.xml with the plan: das-setup diff"/>
+           cure="Compare analytics-config.xml with the plan: open the Review page, or run `das-setup diff`"/>
     <error id="store.primary" about="event-store" signs="The primary record store with name" also="cannot be found"
            means="The primary store in analytics-config.xml does not exist"
-           action="compare"
-           cure="Compare analytics-config.xml with the plan: das-setup diff"/>
+           cure="Compare analytics-config.xml with the plan: open the Review page, or run `das-setup diff`"/>
     <error id="store.failed" about="event-store" aborts-start="true" kind="permanent" signs="Error in activating analytics data service"
            means="The event stores failed to start"
            cure="Read the cause in and below this line, correct it, then restart the node"/>
@@ -295,8 +277,7 @@
            cure="Delete that path from the local registry, or use an empty database"/>
     <error id="registry.mount-instance" about="registry" signs="The instance identifier was not specified for the mount"
            means="A mount has no registry instance and is ignored"
-           action="compare"
-           cure="Compare registry.xml with the plan: das-setup diff"/>
+           cure="Compare registry.xml with the plan: open the Review page, or run `das-setup diff`"/>
     <error id="users.together" about="users" signs="Cannot start User Manager Core bundle" also="IntegrityConstraintViolationException"
            means="Another server created the users at the same time"
            cure="Restart this server"/>
@@ -316,8 +297,7 @@
            cure="If this continues although all nodes run, restart this node"/>
     <error id="cluster.loopback" logger="HazelcastClusteringAgent" signs="localMemberHost is configured to use the loopback address"
            means="This node announces itself to the others as 127.0.0.1"
-           action="deploy"
-           cure="Set localMemberHost to the node's address: das-setup deploy --local"/>
+           cure="Set localMemberHost to the node's address: deploy the plan again"/>
     <error id="cluster.scheme" signs="Invalid membership scheme"
            means="The membership scheme in axis2.xml is not valid"
            cure="Set membershipScheme to wka"/>
@@ -366,8 +346,7 @@
     <!-- These errors come from the event processor in high availability (HA) mode. -->
     <error id="ha.no-mode" signs="Could not create EventProcessorManagementService|Error getting management mode information"
            means="All modes in event-processor.xml are disabled"
-           action="compare"
-           cure="Compare it with the plan: das-setup diff"/>
+           cure="Compare it with the plan: open the Review page, or run `das-setup diff`"/>
     <error id="ha.host-name" signs="Please add proper IP address of the node"
            means="An address in event-processor.xml is wrong"
            cure="Set the host names of eventSync, management and presentation to the node's address"/>
@@ -392,8 +371,7 @@
          causes the same message (facts: databases, refused writes). -->
     <error id="spark.meta-table" about="spark" signs="SQL String can not be NULL|SQL String cannot be NULL"
            means="The database refused a write, and the record store does not log the reason"
-           action="test-database-and-restart"
-           cure="Run das-setup test, which checks the privileges and the server's settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file"/>
+           cure="Test the connection (on the Databases page, or with `das-setup test`), which checks the privileges and the server's settings. If it passes after a switchover of the database, restart the server, whose pool still uses the old primary. Otherwise compare rdbms-config.xml with the original file"/>
     <error id="spark.mode" about="spark" signs="Unknown mode for Spark Server start up|Unknown cluster mode for Spark|&quot;yarn-cluster&quot; mode is not supported"
            means="The value of carbon.spark.master is not valid in this version"
            cure="Set it to local in DAS 3.0.x, to carbon in later versions"/>
@@ -402,8 +380,7 @@
            cure="Turn clustering on in axis2.xml"/>
     <error id="spark.configuration-folder" about="spark" kind="permanent" signs="the analytics data service configuration file cannot be found at"
            means="Spark's executors cannot find the configuration, so every script fails"
-           action="deploy"
-           cure="Deploy the plan again. For an imported cluster, das-setup diff names the line to add to spark-defaults.conf"/>
+           cure="Deploy the plan again. For an imported cluster, the Review page and `das-setup diff` name the line to add to spark-defaults.conf"/>
     <error id="spark.class-path" about="spark" signs="Unable to create the extra spark classpath"
            means="Spark's symbolic link is missing"
            cure="Create the link to the installation folder, with the same path on every node"/>
@@ -466,8 +443,7 @@
     <error id="index.batch-lost" about="index" kind="traffic" severity="warning" signs="Error in processing index batch operations|RemoteMemberIndexCommunicator$RecordsHolder"
            means="Stored events are missing from a copy of the index, so searches can miss them"
            lost="Stored events were left out of a copy of the index, so searches can miss them"
-           action="reindex"
-           cure="Check that all indexers run, then index those events again: das-setup reindex"/>
+           cure="Check that all indexers run, then index those events again: click Index again on the Cluster page, or run `das-setup reindex`"/>
     <error id="index.unreachable" about="index" kind="outage" severity="warning" signs="Error in sending remote record batch put to member"
            means="An indexer cannot be reached"
            cure="This is normal while an indexer restarts. If it continues, check that all indexers run and have joined the cluster"/>
@@ -483,22 +459,19 @@
            cure="Add the SVNKit and Trilead jars, then restart the server"/>
     <error id="sync.url" signs="Provided SVN URL is malformed|SVN URL must be specified"
            means="The URL of the deployment synchronizer is not valid"
-           action="compare"
-           cure="Compare DeploymentSynchronizer in carbon.xml with the plan: das-setup diff"/>
+           cure="Compare DeploymentSynchronizer in carbon.xml with the plan: open the Review page, or run `das-setup diff`"/>
     <error id="sync.home" signs="Cannot create directory" also=".subversion"
            means="The SVN client cannot write to the home directory of the server's user"
            cure="Create the folder .subversion there, and make this user its owner"/>
     <error id="sync.directory" signs="Error while attempting to create the directory"
            means="The folder in the Subversion repository could not be created"
-           action="test-synchronizer"
-           cure="Check the user's permission to commit with das-setup test"/>
+           cure="Check the user's permission to commit: test the connection on the Synchronizer page, or run `das-setup test`"/>
     <error id="sync.conflict" kind="permanent" signs="E155027"
            means="This node's own folders conflict with those in Subversion, so it gets no applications"
            cure="Stop the server, delete repository/deployment/server/.svn, and start the server"/>
     <error id="sync.commit" kind="connection" signs="Error while committing artifacts to the SVN"
            means="Artifacts could not be committed to Subversion"
-           action="test-synchronizer"
-           cure="Check the user's permission to commit with das-setup test"/>
+           cure="Check the user's permission to commit: test the connection on the Synchronizer page, or run `das-setup test`"/>
     <error id="sync.half-checkout" signs="Deployment synchronization update for tenant|Deployment synchronization commit for tenant" also="NullPointerException"
            means="The synchronizer fails at every run, probably because its first checkout was interrupted"
            cure="Stop the server, delete repository/deployment/server/.svn, and start the server"/>
@@ -562,8 +535,7 @@
     <error id="index.not-indexed" about="index" consequence="true" kind="traffic" signs="Error processing event" also="IndexNodeCoordinator.put"
            means="Events are stored, but not indexed, so searches miss them"
            lost="Events were stored, but not indexed, so searches miss them"
-           action="reindex"
-           cure="Check that all indexers run, then index those events again: das-setup reindex"/>
+           cure="Check that all indexers run, then index those events again: click Index again on the Cluster page, or run `das-setup reindex`"/>
     <error id="events.not-processed" about="events" consequence="true" kind="traffic" signs="Error processing event"
            means="Events are lost: they are accepted, but not stored"
            lost="Events were lost: they were accepted, but not stored"

@@ -362,9 +362,10 @@ void TestPlanJson::invalid_plan_is_refused_with_its_line_data()
            u"58: nodes/0/port: must be a whole number"_s);
     addRow("port of a node missing", sampleJsonWithout("\"port\": 4000"),
            u"54: nodes/0/port: is missing"_s);
-    addRow("password",
-           sampleJsonWith("\"user\": \"root\",", "\"user\": \"root\", \"password\": \"s3cret\","),
-           u"10: mysql/password: a plan cannot contain a password; use --secrets"_s);
+    addRow(
+        "password",
+        sampleJsonWith("\"user\": \"root\",", "\"user\": \"root\", \"password\": \"s3cret\","),
+        u"10: mysql/password: a plan cannot contain a password; remove it, and enter it in the window, or use --secrets"_s);
     addRow("password of a node",
            sampleJsonWith("\"portOffset\": 0,", "\"portOffset\": 0, \"svnPassword\": \"s3cret\","),
            u"59: nodes/0/svnPassword: a plan cannot contain a password"_s);

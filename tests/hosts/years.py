@@ -144,7 +144,7 @@ def restored_host(computer):
     new_disk = n1.save()
     n1.restore(old_disk)
     cluster.expect(cluster.status_has('node.missed-deployment'), 'status warns')
-    review = ['n1: It has missed the deployment of', 'different values for admin.password (n1 | n2)', 'in --secrets FILE']
+    review = ['n1: It has missed the deployment of', 'different values for admin.password (n1 | n2)', 'use --secrets FILE']
     cluster.run('diff', exit_code=1, says=review)
     server = n2.server_pid()
     cluster.deploy_passwords('second')
@@ -175,7 +175,7 @@ def only_witness_is_replaced(computer):
     n1.restore(old_disk)
     cluster.plan = cluster.plan_for(n1, n3)
     cluster.run('diff', exit_code=1, says=['only one host lists it'])  # Signing in to n2 needs a confirmation.
-    cluster.deploy('--dry-run', says=['according to n2 (192.0.2.12)', 'in --secrets FILE'])
+    cluster.deploy('--dry-run', says=['according to n2 (192.0.2.12)', 'use --secrets FILE'])
     cluster.deploy(passwords='second', says=['removed      n2'])
     cluster.expect_passwords('second', n1, n3)
 

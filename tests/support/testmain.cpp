@@ -1,7 +1,6 @@
 #include "support/testmain.h"
 
 #include "base/support/languages.h"
-#include "cli/frame/commandlineremedies.h"
 #include "support/networksandbox.h"
 
 #include <QDir>
@@ -101,7 +100,6 @@ int runTest(int argc, char **argv)
     // As on a single core, work in the global thread pool then freezes the window.
     QThreadPool::globalInstance()->setMaxThreadCount(1);
     useLanguage(u"en"_s); // Without the English translation, plurals would read "2 node(s)".
-    remedyWording<Remedy> = wordRemedyForCommandLine; // A PlanSession installs that of the window.
     QLocale::setDefault(QLocale::c());
 
     QStringList arguments = QCoreApplication::arguments();

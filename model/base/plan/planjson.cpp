@@ -330,8 +330,8 @@ void rejectDuplicateAndPasswordKeys(ReadErrorRecorder &errorRecorder, const Json
         if (jsonMember.key.contains("password"_L1, Qt::CaseInsensitive))
             errorRecorder.recordError(
                 keyPath, jsonMember.line,
-                Text::tr(
-                    "a plan cannot contain a password; use --secrets FILE or the environment"));
+                Text::tr("a plan cannot contain a password; remove it, and enter it in the window, "
+                         "or use --secrets FILE or the environment"));
         if (keyPath != "hosts"_L1)
             rejectDuplicateAndPasswordKeys(errorRecorder, jsonMember.value, keyPath);
     }

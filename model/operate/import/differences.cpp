@@ -1,7 +1,6 @@
 #include "operate/import/importedhome.h"
 
 #include "base/support/text.h"
-#include "operate/logs/clusterremedy.h"
 
 #include <QFileInfo>
 
@@ -53,7 +52,7 @@ IssueDraft issueForPlannedChange(const EditRule &editRule, const ImportedInstall
                 : Text::tr(R"(%1: a deployment would change "%2" to "%3")")
                       .arg(home.id, currentValue, plannedValue),
             Text::tr("%1. Without this change, the node keeps working as now.").arg(reason),
-            remedyText(ClusterRemedy::DeployOrKeepValue), Severity::Hint};
+            Text::tr("Deploy the plan, or leave the node unchanged"), Severity::Hint};
 }
 
 } // namespace

@@ -2,7 +2,6 @@
 
 #include "base/plan/databases.h"
 #include "base/support/text.h"
-#include "operate/logs/clusterremedy.h"
 
 #include <algorithm>
 
@@ -62,7 +61,8 @@ void reportMissingDatasource(ImportState &state, const ImportedInstallation &hom
             ? IssueDraft{u"import.datasource.unnamed"_s,
                          Text::tr("%1: %2 has no datasource").arg(home.id, dependentComponentName),
                          Text::tr("The element is missing or misspelled."),
-                         remedyText(ClusterRemedy::NameDatasource)}
+                         Text::tr(
+                             "Enter a datasource; the Review page and `das-setup diff` show where")}
             : IssueDraft{u"import.datasource.missing"_s,
                          Text::tr("%1: %2 uses the datasource \"%3\", which is missing")
                              .arg(home.id, dependentComponentName, name.text),
@@ -137,7 +137,7 @@ void checkRegistryMount(ImportState &state, const ImportedInstallation &home, co
             home, home.settingValue(u"registry.mount."_s + path.section(u'/', -1)).place,
             {u"import.mount.missing"_s, Text::tr("%1 does not mount %2").arg(home.id, path),
              Text::tr("It does not share that part of the registry."),
-             remedyText(ClusterRemedy::AddMount)});
+             Text::tr("Add the mount; the Review page and `das-setup diff` show it")});
     const ConfigValue brokenReference =
         mount.dbConfig.exists ? mount.dbConfig : mount.remoteInstanceId;
     const QString reason = mount.dbConfig.exists

@@ -2,7 +2,6 @@
 
 #include "base/profile/purging.h"
 #include "base/support/text.h"
-#include "operate/logs/clusterremedy.h"
 
 #include <algorithm>
 
@@ -28,19 +27,25 @@ void checkPurgedTables(ImportState &state, const ImportedInstallation &home)
     const QStringList &tables = home.names.purgedTables;
     const FileLocation place = home.settingValue(u"purging.tables"_s).place;
     if (tables.isEmpty())
-        state.addIssue(home, place,
-                       {u"import.purging.no-table"_s,
-                        Text::tr("Purging is on at %1, but names no table").arg(home.id),
-                        Text::tr("The server reads only the tables in purge-include-tables, so it "
-                                 "deletes nothing."),
-                        remedyText(ClusterRemedy::ListPurgedTables), Severity::Warning});
+        state.addIssue(
+            home, place,
+            {u"import.purging.no-table"_s,
+             Text::tr("Purging is on at %1, but names no table").arg(home.id),
+             Text::tr("The server reads only the tables in purge-include-tables, so it "
+                      "deletes nothing."),
+             Text::tr("List the tables in purge-include-tables, or enter the days to keep events "
+                      "on the Event store page (eventStore.keepDays in the plan file)"),
+             Severity::Warning});
     else if (tables == kPurgeAllTablesPatterns &&
              plannedPurgedTables(state.profile) != kPurgeAllTablesPatterns)
-        state.addIssue(home, place,
-                       {u"import.purging.all-tables"_s,
-                        Text::tr("%1 purges all tables, including the summaries").arg(home.id),
-                        Text::tr("The dashboards lose their history together with the raw events."),
-                        remedyText(ClusterRemedy::PurgeOnlyRawEvents), Severity::Warning});
+        state.addIssue(
+            home, place,
+            {u"import.purging.all-tables"_s,
+             Text::tr("%1 purges all tables, including the summaries").arg(home.id),
+             Text::tr("The dashboards lose their history together with the raw events."),
+             Text::tr("Enter the days to keep events on the Event store page (eventStore.keepDays "
+                      "in the plan file). That purges only the tables of raw events"),
+             Severity::Warning});
 }
 
 } // namespace

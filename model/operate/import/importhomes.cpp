@@ -7,7 +7,6 @@
 #include "base/support/log.h"
 #include "base/support/text.h"
 #include "operate/import/importedhome.h"
-#include "operate/logs/clusterremedy.h"
 #include "setup/rules/validate.h"
 
 #include <QDir>
@@ -155,7 +154,10 @@ Result<std::unique_ptr<PackSource>> openHome(const QString &path, const QString 
     if (pack)
         return pack;
     if (product.isEmpty())
-        pack.error().message += u". "_s + remedyText(ClusterRemedy::ImportWholeFolder);
+        pack.error().message +=
+            u". "_s +
+            Text::tr("Choose the whole installation folder. To import only some configuration "
+                     "files, name the product: das-setup import --product ID");
     else if (const ProductProfile *profile = profileById(product))
         if (std::unique_ptr<PackSource> part = PartialHome::open(path, *profile))
             return part;

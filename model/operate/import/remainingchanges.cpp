@@ -2,7 +2,6 @@
 
 #include "base/document/secretvalues.h"
 #include "base/support/text.h"
-#include "operate/logs/clusterremedy.h"
 #include "setup/change/changecalculator.h"
 #include "setup/rules/validate.h"
 
@@ -50,7 +49,8 @@ void reportFileChange(ImportState &state, const ImportedInstallation &home, cons
         {u"import.change"_s,
          Text::tr("%1: a deployment would change %2").arg(home.id, file.path.section(u'/', -1)),
          reasons.isEmpty() ? QString() : reasons.join(u". "_s) + u'.',
-         remedyText(ClusterRemedy::ReviewChange), Severity::Hint});
+         Text::tr("Review the change: open the Review page, or run `das-setup diff`"),
+         Severity::Hint});
 }
 
 } // namespace

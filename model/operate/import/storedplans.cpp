@@ -4,7 +4,6 @@
 #include "base/plan/sshvalues.h"
 #include "base/plan/storedplan.h"
 #include "base/support/text.h"
-#include "operate/logs/clusterremedy.h"
 #include "setup/change/planapplier.h"
 #include "setup/records/nodeagreement.h"
 #include "setup/rules/validate.h"
@@ -74,8 +73,9 @@ Issue jumpHostIssue(const QString &jumpHost)
             .severity = Severity::Hint,
             .where = u"ssh/jumpHost"_s,
             .message = Text::tr("The cluster was deployed through the jump host %1").arg(jumpHost),
-            .detail = Text::tr("It is not in the plan, because only the nodes have named it."),
-            .fix = {remedyText(ClusterRemedy::UseJumpHost),
+            .detail = Text::tr("It is not in the plan, because only the nodes have named it. Use "
+                               "it only if you trust that host (ssh/jumpHost in the plan file)."),
+            .fix = {Text::tr("Use this jump host"),
                     [jumpHost](ClusterPlan &plan) { plan.ssh.jumpHost = jumpHost; }}};
 }
 
@@ -100,8 +100,9 @@ void removeUntrustedSignIn(ImportState &state, const Homes &witnesses, SshPlan &
              .where = u"ssh/user"_s,
              .message = Text::tr("According to %1, the cluster was deployed as the SSH user %2")
                             .arg(witnesses.first()->id, ssh.user),
-             .detail = Text::tr("It is not in the plan, because no other node confirms it."),
-             .fix = {remedyText(ClusterRemedy::UseSshUser),
+             .detail = Text::tr("It is not in the plan, because no other node confirms it. Use it "
+                                "only if that is your user (ssh/user in the plan file)."),
+             .fix = {Text::tr("Use this SSH user"),
                      [user = ssh.user](ClusterPlan &plan) { plan.ssh.user = user; }}});
     if (!needsSsh || !isUserConfirmed)
         ssh.user.clear();
@@ -163,7 +164,8 @@ void reportUnconfirmedPlan(ImportState &state, const Homes &witnesses)
              .message =
                  Text::tr("These nodes could not confirm the plan: %1").arg(names.join(u", "_s)),
              .detail = detail,
-             .fix = {remedyText(ClusterRemedy::CheckAddresses)}});
+             .fix = {Text::tr("Check their addresses. When they respond, open the Review page, or "
+                              "run `das-setup diff`")}});
 }
 
 /// Gives the imported connections the pool settings that all nodes have stored. The import does not
@@ -212,12 +214,13 @@ void keepStoredHostSettings(ImportState &state)
 
 Issue contradictedPlanIssue(const QString &message)
 {
-    return {.id = u"import.stored-plan"_s,
-            .severity = Severity::Hint,
-            .where = u"nodes"_s,
-            .message = message,
-            .detail = Text::tr("The imported plan has the values of the files."),
-            .fix = {remedyText(ClusterRemedy::ReviewDifferences)}};
+    return {
+        .id = u"import.stored-plan"_s,
+        .severity = Severity::Hint,
+        .where = u"nodes"_s,
+        .message = message,
+        .detail = Text::tr("The imported plan has the values of the files."),
+        .fix = {Text::tr("Review the differences: open the Review page, or run `das-setup diff`")}};
 }
 
 } // namespace

@@ -61,18 +61,6 @@ const QHash<QString, Recovery> kRecoveries{{{}, Recovery::None},
                                            {u"hdfs"_s, Recovery::Hdfs},
                                            {u"subversion"_s, Recovery::Subversion},
                                            {u"spark"_s, Recovery::Spark}};
-const QHash<QString, std::optional<ClusterRemedy>> kActions{
-    {{}, std::nullopt},
-    {u"compare"_s, ClusterRemedy::CompareWithPlan},
-    {u"deploy"_s, ClusterRemedy::DeployAgain},
-    {u"test-database"_s, ClusterRemedy::TestDatabase},
-    {u"test-database-and-restart"_s, ClusterRemedy::TestDatabaseAndRestart},
-    {u"test-event-store"_s, ClusterRemedy::TestEventStore},
-    {u"test-synchronizer"_s, ClusterRemedy::TestSynchronizer},
-    {u"create-database"_s, ClusterRemedy::CreateDatabase},
-    {u"recreate-database"_s, ClusterRemedy::RecreateDatabase},
-    {u"check-network"_s, ClusterRemedy::CheckNetwork},
-    {u"reindex"_s, ClusterRemedy::IndexAgain}};
 
 KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
 {
@@ -83,7 +71,7 @@ KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
         {u"id"_s, element.hasAttribute(u"packages"_s) ? u"packages"_s : u"signs"_s, u"means"_s},
         {u"signs"_s, u"cure"_s, u"severity"_s, u"kind"_s, u"logger"_s, u"also"_s,
          u"subject-after"_s, u"until-started"_s, u"until"_s, u"consequence"_s, u"aborts-start"_s,
-         u"lost"_s, u"action"_s, u"about"_s});
+         u"lost"_s, u"about"_s});
     xml.checkElementIsEmpty(element);
     const auto readList = [&element](const QString &attribute) {
         return element.attribute(attribute).split(u'|', Qt::SkipEmptyParts);
@@ -100,7 +88,6 @@ KnownError readKnownError(StrictXmlReader &xml, const QDomElement &element)
             .textsBeforeArtifactName = readList(u"subject-after"_s),
             .explanation = element.attribute(u"means"_s).toUtf8(),
             .fix = element.attribute(u"cure"_s).toUtf8(),
-            .remedy = readKeyword(xml, element, u"action"_s, kActions),
             .appliesOnlyDuringStart = xml.readBoolAttribute(element, u"until-started"_s),
             .isConsequence = xml.readBoolAttribute(element, u"consequence"_s),
             .abortsStart = xml.readBoolAttribute(element, u"aborts-start"_s),
@@ -199,8 +186,7 @@ QString KnownError::translatedExplanation() const
 
 QString KnownError::translatedFix() const
 {
-    const QString cure = fix.isEmpty() ? QString() : Text::tr(fix.constData());
-    return remedy ? remedyText(*remedy, cure) : cure;
+    return fix.isEmpty() ? QString() : Text::tr(fix.constData());
 }
 
 Result<QList<KnownError>> readKnownErrors(const QByteArray &bytes, const QString &file)

@@ -2,7 +2,6 @@
 
 #include "base/plan/issue.h"
 #include "base/support/result.h"
-#include "operate/logs/clusterremedy.h"
 #include "operate/logs/logreader.h"
 
 #include <QByteArray>
@@ -88,7 +87,6 @@ struct KnownError {
     QStringList textsBeforeArtifactName;
     QByteArray explanation;              ///< The explanation for the user, in English.
     QByteArray fix;                      ///< The advice in English. Empty for a harmless hint.
-    std::optional<ClusterRemedy> remedy; ///< Set if `fix` names a command.
     bool appliesOnlyDuringStart = false; ///< True if the error is recognized only during startup.
     bool isConsequence = false; ///< True if the entry describes harm that can have any cause.
     bool abortsStart = false;   ///< True if the server does not complete its start after the error.

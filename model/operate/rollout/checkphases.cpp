@@ -1,7 +1,7 @@
 #include "operate/rollout/rolloutphases.h"
 
 #include "base/pack/drivers.h"
-#include "operate/logs/clusterremedy.h"
+#include "base/support/text.h"
 #include "operate/status/timezonechecks.h"
 
 namespace das {
@@ -57,7 +57,8 @@ void checkPrerequisites(Rollout &run, const NodePlan &node, JarsForNewNodes &kno
     // A download is offered only for the jars that this computer knows to be missing.
     const QString remedy = node.wasImportedFromElsewhere()
                                ? Text::tr("Add the driver's jar to the plan")
-                               : remedyText(ClusterRemedy::AddDriver);
+                               : Text::tr("Add the driver's jar to the plan, or download it on the "
+                                          "Review page or with --fetch-jars");
     run.fail(node.id, {Text::tr("Its JDBC driver is missing: %1").arg(missingDrivers.join(u", "_s)),
                        remedy});
 }

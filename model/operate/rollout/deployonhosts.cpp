@@ -1,7 +1,8 @@
 #include "operate/rollout/deployonhosts.h"
 
-#include "operate/logs/clusterremedy.h"
+#include "base/support/text.h"
 #include "operate/rollout/rolloutphases.h"
+#include "setup/change/vaultnotes.h"
 #include "setup/run/stepcommands.h"
 
 namespace das {
@@ -253,11 +254,16 @@ Result<> checkSshDeploymentSupport(const ClusterPlan &plan)
 {
     // A standalone server has the address 127.0.0.1, so SSH would connect to this computer.
     if (isStandalone(plan))
-        return fail(remedyText(ClusterRemedy::DeployStandaloneWithoutSsh, plan.nodes.first().id));
+        return fail(Text::tr("%1 is a standalone server without an address; create a bundle, or "
+                             "deploy into its folder on its host (`das-setup deploy --local`)")
+                        .arg(plan.nodes.first().id));
     if (!plan.cluster.usesSecureVault)
         return {};
-    return fail(remedyText(ClusterRemedy::DeployVaultWithoutSsh) + u' ' +
-                remedyText(Remedy::SetUpVault));
+    return fail(
+        Text::tr("A deployment over SSH does not support Secure Vault, which asks for the keystore "
+                 "password on each host. If the nodes have a vault, create bundles, or deploy into "
+                 "the folder on each host (`das-setup deploy --local`).") +
+        u' ' + vaultSetupAdvice());
 }
 
 Result<RolloutResult> deployOnHosts(const DeploymentInput &input, const RunRequest &request,

@@ -3,7 +3,7 @@
 
 #include "operate/rollout/rolloutphases.h"
 
-#include "operate/logs/clusterremedy.h"
+#include "base/support/text.h"
 #include "operate/rollout/schedulebuilder.h"
 #include "operate/status/indexgap.h"
 #include "operate/status/refusedpassword.h"
@@ -124,7 +124,9 @@ void repairGaps(Rollout &run, QList<TimeSpan> gaps)
     }
     run.indexReport = Text::tr("Searches can miss the events %1. %2.")
                           .arg(describePeriods(gaps), report.error().cause) +
-                      u' ' + remedyText(ClusterRemedy::IndexLater);
+                      u' ' +
+                      Text::tr("To index them later, click Index again on the Cluster page, or run "
+                               "`das-setup reindex`.");
 }
 
 bool mayRestartSparkLeader(const Rollout &run)

@@ -1,6 +1,5 @@
 #include "base/profile/startline.h"
 #include "base/support/text.h"
-#include "operate/logs/clusterremedy.h"
 #include "operate/rollout/schedulebuilder.h"
 
 #include <algorithm>
@@ -121,7 +120,11 @@ Result<Schedule> scheduleRestart(const ClusterPlan &plan, const ClusterState &st
         }
         if (const QString partner = stoppedPartnerOf(*plan.node(node), plan, builder);
             !partner.isEmpty())
-            return fail(remedyText(ClusterRemedy::StartPartner, node, partner));
+            return fail(
+                Text::tr("%1 was not restarted, because %2 has to take over in the meantime and is "
+                         "not known to be running. Start that node first, or stop and start all "
+                         "servers (`das-setup stop`, `das-setup start`)")
+                    .arg(node, partner));
         builder.restart(node, Text::tr("restarts"), {.keepsFiles = true});
     }
     Schedule result = builder.takeSchedule(isResumed);

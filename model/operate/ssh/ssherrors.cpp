@@ -1,7 +1,6 @@
 #include "operate/ssh/ssherrors.h"
 
 #include "base/support/text.h"
-#include "operate/logs/clusterremedy.h"
 #include "setup/script/scriptcall.h"
 
 #include <QRegularExpression>
@@ -45,7 +44,7 @@ QList<KnownSshError> knownSudoErrors(const QString &user)
         {u"missing sudo password|sudo: a password is required|"
          "sudo(-rs)?: interactive authentication is required"_s,
          {NeedsSudoPassword, Text::tr("The host requires a password for sudo"),
-          remedyText(ClusterRemedy::EnterSudoPassword)}},
+          Text::tr("Enter the password, or supply it as the secret ssh.password")}},
     };
 }
 

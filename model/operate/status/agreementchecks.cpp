@@ -1,7 +1,7 @@
 #include "operate/status/agreementchecks.h"
 
-#include "base/support/remedy.h"
 #include "base/support/text.h"
+#include "setup/change/secretchoice.h"
 
 #include <algorithm>
 
@@ -56,7 +56,7 @@ QList<ClusterIssue> findAgreementIssues(const ClusterPlan &plan, ClusterState st
                         .severity = Severity::Warning,
                         .message = missed.text(),
                         .detail = Text::tr("Its settings and its passwords may be out of date.") +
-                                  u' ' + remedyText(Remedy::UnifyPasswords),
+                                  u' ' + differingPasswordsAdvice(),
                         .fix = {Text::tr("Deploy the plan")}},
                        node});
     state.nodes.removeIf([&agreement](const NodeState &node) {

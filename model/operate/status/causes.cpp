@@ -1,7 +1,6 @@
 #include "operate/status/causes.h"
 
 #include "base/support/text.h"
-#include "operate/logs/clusterremedy.h"
 
 #include <algorithm>
 #include <numeric>
@@ -166,13 +165,16 @@ void mergeSignsOfSplitBrain(QList<ClusterIssue> &issues, const ClusterDiagnosis 
         parts.append(members.join(u", "_s));
     }
     parts.removeDuplicates();
-    ClusterIssue split({.id = u"cluster.split"_s,
-                        .message = Text::tr("Split brain: the nodes form separate clusters (%1)")
-                                       .arg(parts.join(u" | "_s)),
-                        .detail = firstSign->messageWithNode(),
-                        .fix = {remedyText(ClusterRemedy::MergeClusterParts)},
-                        .place = firstSign->place},
-                       {});
+    ClusterIssue split(
+        {.id = u"cluster.split"_s,
+         .message = Text::tr("Split brain: the nodes form separate clusters (%1)")
+                        .arg(parts.join(u" | "_s)),
+         .detail = firstSign->messageWithNode(),
+         .fix = {Text::tr("Open the cluster port in both directions, and compare the members (on "
+                          "the Review page, or with `das-setup diff`). If the parts do not merge, "
+                          "restart the smaller one")},
+         .place = firstSign->place},
+        {});
     split.doubtfulFunctions =
         ClusterFunction::Storing | ClusterFunction::Searching | ClusterFunction::Summaries;
     issues.removeIf(isSign);

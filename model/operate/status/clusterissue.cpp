@@ -87,4 +87,10 @@ QList<ClusterIssue> withEqualIssuesMerged(const QList<ClusterIssue> &issues)
     return distinct;
 }
 
+QString fileComparisonAdvice()
+{
+    return Text::tr(
+        "Compare the node's files with the plan: open the Review page, or run `das-setup diff`");
+}
+
 } // namespace das

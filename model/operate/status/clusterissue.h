@@ -71,4 +71,7 @@ void sortByHarm(QList<ClusterIssue> &issues);
 /// their nodes. Losses and unknown errors stay apart, because their details differ.
 QList<ClusterIssue> withEqualIssuesMerged(const QList<ClusterIssue> &issues);
 
+/// Returns the translated fix for a server that behaves as if its files differ from the plan.
+QString fileComparisonAdvice();
+
 } // namespace das

@@ -3,7 +3,6 @@
 #include "base/profile/hostneeds.h"
 #include "base/profile/ports.h"
 #include "base/support/text.h"
-#include "operate/logs/clusterremedy.h"
 #include "setup/keys/keypair.h"
 
 #include <algorithm>
@@ -114,11 +113,10 @@ void checkCertificate(const ServerCertificate &certificate, const QDateTime &now
         return;
     const QString message = expiryTime <= now ? Text::tr("The server's certificate expired on %1")
                                               : Text::tr("The server's certificate expires on %1");
-    issues.append(
-        {.id = u"host.certificate"_s,
-         .severity = Severity::Warning,
-         .message = message.arg(expiryTime.date().toString(Qt::ISODate)),
-         .fix = {remedyText(ClusterRemedy::RenewOnNode, certificateRenewalAdvice(certificate))}});
+    issues.append({.id = u"host.certificate"_s,
+                   .severity = Severity::Warning,
+                   .message = message.arg(expiryTime.date().toString(Qt::ISODate)),
+                   .fix = {certificateRenewalAdvice(certificate)}});
 }
 
 void checkForManuallyEditedFiles(const NodeState &state, QList<Issue> &issues)

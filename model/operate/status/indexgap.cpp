@@ -2,7 +2,6 @@
 
 #include "base/support/oneline.h"
 #include "base/support/text.h"
-#include "operate/logs/clusterremedy.h"
 
 #include <algorithm>
 
@@ -53,7 +52,8 @@ ClusterIssue gapIssue(const QList<TimeSpan> &gaps)
         {.id = u"index.gap"_s,
          .severity = Severity::Warning,
          .message = Text::tr("Searches can miss the events %1").arg(describePeriods(gaps)),
-         .fix = {remedyText(ClusterRemedy::CloseIndexGaps)}},
+         .fix = {Text::tr("When all indexers run, click Index again on the Cluster page, or run "
+                          "`das-setup reindex`")}},
         {});
     issue.doubtfulFunctions = ClusterFunction::Searching;
     return issue;

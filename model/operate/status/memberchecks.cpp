@@ -1,7 +1,7 @@
 #include "operate/status/verdictchecks.h"
 
 #include "base/support/text.h"
-#include "operate/logs/clusterremedy.h"
+#include "operate/status/clusterissue.h"
 #include "setup/rules/ruletools.h"
 
 namespace das {
@@ -24,7 +24,7 @@ void checkClusteringIsOn(const LogCheckInput &input)
 {
     if (input.facts().clusteringDisabledLine.isKnown() && !isStandalone(input.plan))
         input.addIssue(input.facts().clusteringDisabledLine.place, Text::tr("Clustering is off"),
-                       remedyText(ClusterRemedy::CompareFiles));
+                       fileComparisonAdvice());
 }
 
 void checkHazelcastConfiguration(const LogCheckInput &input)
@@ -44,7 +44,7 @@ void checkMembershipScheme(const LogCheckInput &input)
         input.addIssue(
             input.facts().scheme.place,
             Text::tr("The membership scheme is %1 instead of wka").arg(input.facts().scheme.value),
-            remedyText(ClusterRemedy::CompareFiles));
+            fileComparisonAdvice());
 }
 
 void checkClusterDomain(const LogCheckInput &input)
@@ -53,7 +53,7 @@ void checkClusterDomain(const LogCheckInput &input)
         input.addIssue(input.facts().domain.place,
                        Text::tr("The cluster domain is %1 instead of %2")
                            .arg(input.facts().domain.value, input.plan.cluster.domain),
-                       remedyText(ClusterRemedy::CompareFiles));
+                       fileComparisonAdvice());
 }
 
 /// Returns true if the log has the warning that the node's cluster address (localMemberHost in
@@ -70,12 +70,13 @@ void checkHazelcastPortMatchesPlan(const LogCheckInput &input)
     if (input.facts().localMemberAddress.isKnown() && !hasLoopbackClusterAddress(input) &&
         portFromAddress(input.facts().localMemberAddress.value) !=
             QString::number(input.node().port))
-        input.addIssue(
-            input.facts().localMemberAddress.place,
-            Text::tr("Hazelcast uses port %1 instead of %2")
-                .arg(portFromAddress(input.facts().localMemberAddress.value),
-                     QString::number(input.node().port)),
-            remedyText(ClusterRemedy::FreeClusterPort, QString::number(input.node().port)));
+        input.addIssue(input.facts().localMemberAddress.place,
+                       Text::tr("Hazelcast uses port %1 instead of %2")
+                           .arg(portFromAddress(input.facts().localMemberAddress.value),
+                                QString::number(input.node().port)),
+                       Text::tr("Free port %1, compare axis2.xml with the plan (on the Review "
+                                "page, or with `das-setup diff`), then restart the node")
+                           .arg(QString::number(input.node().port)));
 }
 
 void checkHazelcastHostMatchesPlan(const LogCheckInput &input)
@@ -87,7 +88,7 @@ void checkHazelcastHostMatchesPlan(const LogCheckInput &input)
         input.addIssue(input.facts().localMemberAddress.place,
                        Text::tr("Hazelcast announces this node at %1 instead of %2")
                            .arg(host, input.node().ip),
-                       remedyText(ClusterRemedy::CompareFiles));
+                       fileComparisonAdvice());
 }
 
 /// Reports a node that dropped out of the cluster unexpectedly: another node logged "Member left"
@@ -158,9 +159,11 @@ void checkMissingMembers(const LogCheckInput &input)
                input.membershipGraph.findMemberLeftLine(input.index, other.index) == nullptr;
     });
     if (!nodes.isEmpty() && !input.anyNodeMatches(logMayOmitMembers))
-        input.addIssue(input.facts().localMemberAddress.place,
-                       Text::tr("Not in one cluster with %1").arg(nodes.join(u", "_s)),
-                       remedyText(ClusterRemedy::CompareMembers));
+        input.addIssue(
+            input.facts().localMemberAddress.place,
+            Text::tr("Not in one cluster with %1").arg(nodes.join(u", "_s)),
+            Text::tr("Compare domain, addresses and members (on the Review page, or with "
+                     "`das-setup diff`). Open the cluster port in both directions"));
 }
 
 void checkUnplannedMembers(const LogCheckInput &input)

@@ -2,7 +2,7 @@
 
 #include "base/plan/storedplan.h"
 #include "base/support/text.h"
-#include "operate/logs/clusterremedy.h"
+#include "operate/status/clusterissue.h"
 #include "setup/rules/ruletools.h"
 
 #include <QUrl>
@@ -26,8 +26,7 @@ void checkSparkIsClustered(const LogCheckInput &input)
     if (isAnalyzer(input) && input.facts().sparkLocalModeLine.isKnown() &&
         !input.otherNodeIds(isAnalyzer).isEmpty())
         input.addIssue(input.facts().sparkLocalModeLine.place,
-                       Text::tr("Spark runs only on this node"),
-                       remedyText(ClusterRemedy::CompareFiles));
+                       Text::tr("Spark runs only on this node"), fileComparisonAdvice());
 }
 
 void checkSparkStarted(const LogCheckInput &input)
@@ -123,7 +122,7 @@ void checkHaModeIsOn(const LogCheckInput &input)
         input.addIssue(
             input.facts().eventProcessorStandaloneLine.place,
             Text::tr("Event processing is not in HA mode: every result is published twice"),
-            remedyText(ClusterRemedy::CompareFiles));
+            fileComparisonAdvice());
 }
 
 void checkHighAvailabilityStarted(const LogCheckInput &input)
@@ -132,7 +131,8 @@ void checkHighAvailabilityStarted(const LogCheckInput &input)
         !input.facts().eventProcessorStandaloneLine.isKnown() && isHaWorker(input))
         input.addIssue(input.facts().started.place,
                        Text::tr("Event processing did not start in HA mode"),
-                       remedyText(ClusterRemedy::CompareEventProcessor));
+                       Text::tr("Compare event-processor.xml with the plan (on the Review page, or "
+                                "with `das-setup diff`), and find errors above this line"));
 }
 
 void checkSingleActiveReceiver(const LogCheckInput &input)
@@ -263,8 +263,7 @@ void checkRegistryMounted(const LogCheckInput &input)
     if (input.logCoversWholeStartup() && input.facts().registryStartedLine.isKnown() &&
         !input.facts().mount.isKnown() && !isStandalone(input.plan))
         input.addIssue(input.facts().registryStartedLine.place,
-                       Text::tr("The shared registry is not mounted"),
-                       remedyText(ClusterRemedy::CompareFiles));
+                       Text::tr("The shared registry is not mounted"), fileComparisonAdvice());
 }
 
 bool isPlannedSvnCommitNode(const LogCheckInput &input)
@@ -281,7 +280,7 @@ void checkOnlyPlannedNodeCommitsToSvn(const LogCheckInput &input)
                            .arg(input.plan.deploymentSync.kind == DeploymentSyncKind::Svn
                                     ? input.plan.deploymentSync.autoCommitNodeId
                                     : Text::tr("the node that commits")),
-                       remedyText(ClusterRemedy::TurnOffAutoCommit));
+                       Text::tr("Set AutoCommit to false on this node: deploy the plan again"));
 }
 
 constexpr LogCheck kRoleChecks[] = {

@@ -1,11 +1,17 @@
 #include "operate/status/verdictchecks.h"
 
 #include "base/support/text.h"
-#include "operate/logs/clusterremedy.h"
 
 namespace das {
 
 namespace {
+
+QString missingLogAdvice(const QString &node)
+{
+    return Text::tr("Start the node, or check where log4j.properties sends the log. On the command "
+                    "line, choose its log with --logs %1=FILE")
+        .arg(node);
+}
 
 /// A starting server counts as stuck if it waits longer than this for the leader of its cluster
 /// group. For comparison, a normal wait took 3 seconds even on a heavily loaded host.
@@ -21,15 +27,17 @@ void checkLogExists(const LogCheckInput &input)
 {
     if (!input.nodes[input.index])
         input.addIssue({}, Text::tr("Log missing: %1").arg(input.nodes[input.index].error().text()),
-                       input.process() ? remedyText(ClusterRemedy::RestoreLog)
-                                       : remedyText(ClusterRemedy::ChooseLog, input.node().id));
+                       input.process()
+                           ? Text::tr("Restart the server if its log was deleted. Otherwise check "
+                                      "where log4j.properties sends the log")
+                           : missingLogAdvice(input.node().id));
 }
 
 void checkLogHasMessages(const LogCheckInput &input)
 {
     if (input.nodes[input.index] && !input.hasLogEntries() && !input.process())
         input.addIssue({}, Text::tr("The log contains no server messages"),
-                       remedyText(ClusterRemedy::StartOrChooseLog, input.node().id));
+                       missingLogAdvice(input.node().id));
 }
 
 void checkLogIncludesStart(const LogCheckInput &input)
@@ -73,7 +81,7 @@ void checkStartNotAborted(const LogCheckInput &input)
     ClusterIssue &issue = input.addIssue(
         failure.place,
         Text::tr("The start has failed, and the server does not try again until it is restarted"),
-        remedyText(ClusterRemedy::RestartServer));
+        Text::tr("Restart the server (`das-setup start`)"));
     issue.detail =
         Text::tr("\"%1\", logged at %2").arg(failure.value, failure.time.left(kLogTimeLength));
 }

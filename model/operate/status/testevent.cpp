@@ -1,7 +1,7 @@
 #include "operate/status/testevent.h"
 
 #include "base/support/text.h"
-#include "operate/logs/clusterremedy.h"
+#include "operate/status/clusterissue.h"
 #include "operate/status/eventclient.h"
 #include "operate/status/refusedpassword.h"
 #include "operate/status/restclient.h"
@@ -262,7 +262,7 @@ void TestEventRun::queryWithSpark()
     else if (*answer == SparkAnswer::NotFound)
         m_recorder.end(step, TestEventStepOutcome::Failed,
                        {Text::tr("The event is stored, but a Spark query does not return it"),
-                        remedyText(ClusterRemedy::CompareFiles)});
+                        fileComparisonAdvice()});
 }
 
 /// Polls `hasArrived` until it returns true or `timeout` passes. A failure ends the wait at once,

@@ -3,7 +3,6 @@
 #include "base/plan/sparklinks.h"
 #include "base/plan/timezones.h"
 #include "base/support/text.h"
-#include "operate/logs/clusterremedy.h"
 
 #include <algorithm>
 
@@ -17,7 +16,8 @@ QString timeZoneRemedy(const ClusterPlan &plan)
         return Text::tr("Deploy the plan. If the nodes have it already, remove any other "
                         "-Duser.timezone from the servers' environment and start command. Then "
                         "stop all servers, and start them again");
-    return remedyText(ClusterRemedy::SetTimeZone);
+    return Text::tr("Enter a time zone on the Nodes page (cluster/timeZone in the plan file), or "
+                    "give all hosts one time zone");
 }
 
 } // namespace

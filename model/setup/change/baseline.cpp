@@ -2,7 +2,6 @@
 
 #include "base/pack/packproduct.h"
 #include "base/pack/partialhome.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/records/previoushome.h"
 
@@ -123,8 +122,16 @@ Error missingFilesError(const NodePlan &node)
     const QString &folder = node.currentConfigurationPath();
     if (isCopyOfConfiguration(folder) ||
         (node.wasImportedFromElsewhere() && QFileInfo(folder).isDir()))
-        return {remedyText(Remedy::ReplaceCopyOfFiles, node.id), folder};
-    return {remedyText(Remedy::ProvideImportedFiles, node.id), folder};
+        return {Text::tr("This is only a copy of the configuration of %1. Create bundles, deploy "
+                         "over SSH, or choose its installation folder under \"Into DAS_HOME "
+                         "folders\" (\"localFolder\" in the plan file)")
+                    .arg(node.id),
+                folder};
+    return {Text::tr("The files of the imported node %1 are not on this computer. Deploy over SSH, "
+                     "or choose an unpacked copy of its configuration under \"Into DAS_HOME "
+                     "folders\" (\"localFolder\" in the plan file)")
+                .arg(node.id),
+            folder};
 }
 
 Result<NodeFiles> openBaseline(const Baseline &baseline, const ProductProfile &profile)

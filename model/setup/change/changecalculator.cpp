@@ -3,7 +3,6 @@
 #include "base/pack/drivers.h"
 #include "base/pack/vaultinspection.h"
 #include "base/plan/storedplan.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/adminpassword.h"
 #include "setup/change/driverchanges.h"
@@ -11,6 +10,8 @@
 #include "setup/change/ownfiles.h"
 #include "setup/change/peerfiles.h"
 #include "setup/change/recordedfiles.h"
+#include "setup/change/secretchoice.h"
+#include "setup/change/vaultnotes.h"
 #include "setup/change/withdrawal.h"
 #include "setup/records/nodeagreement.h"
 
@@ -41,7 +42,7 @@ Result<> checkPlannedVaultExists(const DeploymentInput &input, const NodeFiles &
         return {};
     return failAtPlanSetting(
         u"cluster/secureVault"_s,
-        {Text::tr("%1 has no Secure Vault").arg(name) + u". "_s + remedyText(Remedy::SetUpVault)});
+        {Text::tr("%1 has no Secure Vault").arg(name) + u". "_s + vaultSetupAdvice()});
 }
 
 /// Returns the changes that `applier` makes for `node` with the passwords that it needs.
@@ -71,7 +72,7 @@ Result<ChangeSet> ChangeCalculator::changesFor(const Baseline &baseline)
         return changes;
     const QStringList missingNames = namesOf(changes->passwords, Password::State::Missing);
     if (!m_input.isPreview && !missingNames.isEmpty())
-        return fail(Text::tr("%1 is missing; use --secrets FILE").arg(missingNames.first()));
+        return fail(missingPasswordMessage(missingNames.first()));
     if (!m_input.isPreview && !changes->refusalReason.isEmpty())
         return fail(changes->refusalReason);
     if (changes->isNew)

@@ -2,7 +2,6 @@
 
 #include "base/pack/packfiles.h"
 #include "base/pack/vaultinspection.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
 
 #include <QFileInfo>
@@ -178,9 +177,13 @@ Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
         return tl::unexpected(installed.error());
     const bool isInstalled = isKeystoreInstalled(profile, pack, key.bytes);
     if (!isInstalled && !password.comesFromUser())
-        changes.refusalReason = remedyText(Remedy::EnterKeystorePassword, kKeystorePasswordName);
+        changes.refusalReason = Text::tr("%1 is missing. Enter the keystore password on the "
+                                         "Security page, or use --secrets FILE")
+                                    .arg(kKeystorePasswordName);
     else if (!isInstalled && !key.inspection.certificate)
-        changes.refusalReason = remedyText(Remedy::ConvertUnreadableKeystore);
+        changes.refusalReason =
+            Text::tr("A keystore in the PKCS12 format cannot be read without its password; convert "
+                     "it on the Security page, or run `das-setup keys`");
     if (!key.inspection.certificate)
         return {};
     changes.certificatePem = key.inspection.certificate->toPem();

@@ -8,7 +8,6 @@
 #include "base/profile/startline.h"
 #include "base/support/fileio.h"
 #include "base/support/log.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/adminpassword.h"
 #include "setup/change/leftbehind.h"
@@ -170,9 +169,10 @@ Result<> checkDatabasePasswords(const TemplateVariables &templateVariables,
     if (key.isEmpty())
         return {};
     const QString user = templateVariables.texts.value(key + u".user"_s);
-    return failAtPlanSetting(
-        planKeyForPassword(databasePasswordName(key)),
-        {remedyText(Remedy::EnterDatabasePassword, databasePasswordName(key), user)});
+    return failAtPlanSetting(planKeyForPassword(databasePasswordName(key)),
+                             {Text::tr("%1 is missing (the password of %2). Enter it on the "
+                                       "Databases page, or use --secrets FILE")
+                                  .arg(databasePasswordName(key), user)});
 }
 
 /// Fails if two databases share one datasource on the node, but have different URLs, users or

@@ -2,6 +2,7 @@
 
 #include "base/pack/home.h"
 #include "base/plan/databases.h"
+#include "base/support/text.h"
 #include "setup/change/adminpassword.h"
 #include "setup/change/leftbehind.h"
 #include "setup/change/planapplier.h"
@@ -117,6 +118,19 @@ Secrets installedPasswords(const DeploymentInput &input, const NodePlan &node,
     for (const QString &name : std::as_const(uncertainNames))
         passwords.remove(name);
     return passwords;
+}
+
+QString missingPasswordMessage(const QString &name)
+{
+    return Text::tr("%1 is missing. Enter this password in the window, or use --secrets FILE")
+        .arg(name);
+}
+
+QString differingPasswordsAdvice()
+{
+    return Text::tr("To give all nodes the same password, enter the current one and deploy. Enter "
+                    "the administrator's on the Security page, and any other under \"Change "
+                    "password\" on the Review page. On the command line, use --secrets FILE.");
 }
 
 } // namespace das

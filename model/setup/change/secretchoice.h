@@ -29,4 +29,10 @@ Passwords choosePasswords(const DeploymentInput &input, const NodePlan &node,
 Secrets installedPasswords(const DeploymentInput &input, const NodePlan &node,
                            const PackSource &pack);
 
+/// Returns the translated message that asks for the missing password `name`.
+QString missingPasswordMessage(const QString &name);
+
+/// Returns the translated instruction that gives all nodes the same password again.
+QString differingPasswordsAdvice();
+
 } // namespace das

@@ -2,7 +2,6 @@
 
 #include "base/document/secretvalues.h"
 #include "base/pack/vaultinspection.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/settingeffects.h"
 
@@ -64,7 +63,8 @@ QStringList secureVaultNotes(const ProductProfile &profile, const ClusterPlan &p
         return {};
     QStringList notes;
     if (!plan.cluster.usesSecureVault)
-        notes.append(remedyText(Remedy::AddVaultToPlan));
+        notes.append(Text::tr("It keeps its Secure Vault, which the plan does not mention. Import "
+                              "the cluster again, or set cluster/secureVault"));
     if (std::ranges::any_of(changes.files, [](const FileChange &file) {
             return file.path.endsWith("-datasources.xml"_L1);
         }))
@@ -77,6 +77,13 @@ QStringList secureVaultNotes(const ProductProfile &profile, const ClusterPlan &p
     if (doBackupsRevealVault(profile, files))
         notes.append(plainBackupsAdvice());
     return notes;
+}
+
+QString vaultSetupAdvice()
+{
+    return Text::tr(
+        "DAS Setup does not turn Secure Vault on. Deploy without it (cluster/secureVault in the "
+        "plan file), run WSO2's ciphertool.sh on each node, and then import the cluster");
 }
 
 } // namespace das

@@ -23,4 +23,7 @@ QString plainBackupsAdvice();
 QStringList secureVaultNotes(const ProductProfile &profile, const ClusterPlan &plan,
                              const PackSource &files, const ChangeSet &changes);
 
+/// Returns the translated steps that turn Secure Vault on, which DAS Setup does not do itself.
+QString vaultSetupAdvice();
+
 } // namespace das

@@ -1,7 +1,7 @@
 #include "setup/keys/clusterkey.h"
 
 #include "base/support/fileio.h"
-#include "base/support/remedy.h"
+#include "base/support/text.h"
 
 #include <QFileInfo>
 
@@ -11,7 +11,12 @@ Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const QString &passwo
 {
     const QString &path = plan.security.keystore;
     if (!QFileInfo::exists(path))
-        return failAtPlanSetting(kKeystoreSettingPath, {remedyText(Remedy::AskForKeystore, path)});
+        return failAtPlanSetting(
+            kKeystoreSettingPath,
+            {Text::tr("The cluster's keystore is needed, but is not on this computer. Ask whoever "
+                      "has created it for the file and its password, and copy it to %1. With "
+                      "access over SSH, `das-setup keys --from-nodes` fetches both")
+                 .arg(path)});
     const Result<QByteArray> bytes = readRegularFile(path);
     if (!bytes)
         return failAtPlanSetting(kKeystoreSettingPath, bytes.error());

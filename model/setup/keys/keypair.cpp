@@ -3,7 +3,6 @@
 #include "base/pack/keytool.h"
 #include "base/support/fileio.h"
 #include "base/support/log.h"
-#include "base/support/remedy.h"
 #include "base/support/shellquote.h"
 #include "base/support/text.h"
 #include "setup/keys/clusterkey.h"
@@ -182,12 +181,22 @@ Result<KeyPair> saveKeystoreOfNodes(const ClusterPlan &plan, const QString &plan
 QString certificateRenewalAdvice(const ServerCertificate &certificate)
 {
     if (certificate.isWso2Default)
-        return remedyText(Remedy::CreateKeyPair);
+        return keyPairCreationAdvice();
     // Always advise renewing the certificate with the existing private key. With a new key, Secure
     // Vault could no longer decrypt its passwords (facts: vault, new key).
     return certificate.isSelfSigned()
-               ? remedyText(Remedy::RenewCertificate)
+               ? Text::tr("Renew it with the same key: with the keystore in the plan, click Renew "
+                          "certificate on the Security page, or run `das-setup keys --renew`. Then "
+                          "deploy")
                : Text::tr("Request a new certificate with the same key, using keytool -certreq");
+}
+
+QString keyPairCreationAdvice()
+{
+    const QString advice =
+        Text::tr("Give the cluster its own key pair on the Security page, or run `das-setup keys`");
+    const Result<QString> keytool = findKeytool();
+    return keytool ? advice : keytool.error().message + u". "_s + advice;
 }
 
 } // namespace das

@@ -67,4 +67,8 @@ Result<KeyPair> saveKeystoreOfNodes(const ClusterPlan &plan, const QString &plan
 /// Returns instructions for replacing a certificate that is about to expire or lacks a host name.
 QString certificateRenewalAdvice(const ServerCertificate &certificate);
 
+/// Returns instructions for giving the cluster its own key pair. If Java's keytool is missing, they
+/// begin with its installation.
+QString keyPairCreationAdvice();
+
 } // namespace das

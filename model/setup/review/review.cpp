@@ -5,10 +5,11 @@
 #include "base/profile/poolsettings.h"
 #include "base/profile/purging.h"
 #include "base/support/oneline.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/keystorechanges.h"
+#include "setup/change/secretchoice.h"
 #include "setup/review/pendingchanges.h"
+#include "setup/review/secretdifferences.h"
 
 #include <QDir>
 #include <QLocale>
@@ -237,7 +238,7 @@ void noteMissedPasswords(Review &review, const Comparison &comparison)
                             [](const PendingChanges &node) { return node.missed.has_value(); }))
         review.notes = QStringList{Text::tr("A node that has missed a deployment keeps its "
                                             "passwords, unless you enter others."),
-                                   remedyText(Remedy::UnifyPasswords)} +
+                                   differingPasswordsAdvice()} +
                        review.notes;
 }
 

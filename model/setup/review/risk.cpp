@@ -1,6 +1,5 @@
 #include "setup/review/risk.h"
 
-#include "base/support/remedy.h"
 #include "base/support/text.h"
 
 namespace das {
@@ -9,9 +8,14 @@ RiskTexts riskTexts(Risk risk)
 {
     switch (risk) {
     case Risk::RegistryLoss:
-        return {u"registry-loss"_s, remedyText(Remedy::KeepLocalRegistries),
-                Text::tr("Delete the dashboards and settings in the local registries?"),
-                Text::tr("Delete the dashboards and settings in the local registries")};
+        return {
+            u"registry-loss"_s,
+            Text::tr(
+                "The plan replaces the local registries with the shared one. A server that has run "
+                "without the shared registry then deletes its dashboards and settings, and no undo "
+                "restores them. To keep them, remove registry/mount from the plan file."),
+            Text::tr("Delete the dashboards and settings in the local registries?"),
+            Text::tr("Delete the dashboards and settings in the local registries")};
     case Risk::OtherCluster:
         return {
             u"other-cluster"_s,
@@ -29,9 +33,12 @@ RiskTexts riskTexts(Risk risk)
                 Text::tr("Turn the folder into another node?"),
                 Text::tr("Turn folders into other nodes")};
     case Risk::KeyChange:
-        return {u"key-change"_s, remedyText(Remedy::SaveKeyBeforeChange),
-                Text::tr("Replace the key of the nodes?"),
-                Text::tr("Replace the key of the nodes")};
+        return {
+            u"key-change"_s,
+            Text::tr("The nodes would lose their key, and get another one. Publishers that trust "
+                     "only the current certificate could no longer connect. To save the key first, "
+                     "copy the keystore from a node, or run `das-setup keys --from-nodes`."),
+            Text::tr("Replace the key of the nodes?"), Text::tr("Replace the key of the nodes")};
     case Risk::DataLeftBehind:
         return {u"data-left-behind"_s,
                 Text::tr("A server that has run gets other databases, and no longer shows what the "
@@ -54,9 +61,14 @@ RiskTexts riskTexts(Risk risk)
                 Text::tr("Replace the driver for the other servers too?"),
                 Text::tr("Replace the driver for the other servers too")};
     case Risk::RemoveCluster:
-        return {u"remove-cluster"_s, remedyText(Remedy::SaveKeyBeforeUndo),
-                Text::tr("Undo the first deployment of these nodes?"),
-                Text::tr("Undo the first deployment of nodes")};
+        return {
+            u"remove-cluster"_s,
+            Text::tr("This undoes the first deployment of at least one node. That node loses the "
+                     "settings, the passwords and the key that DAS Setup wrote. If it was set up "
+                     "from the product pack, it leaves the cluster. To save the key first, copy "
+                     "the keystore from a node, or run `das-setup keys --from-nodes`."),
+            Text::tr("Undo the first deployment of these nodes?"),
+            Text::tr("Undo the first deployment of nodes")};
     case Risk::FailedTest:
         return {u"failed-test"_s,
                 Text::tr("The servers may fail to start, or may lose events. To avoid this, "

@@ -1,7 +1,6 @@
 #include "setup/review/secretdifferences.h"
 
 #include "base/plan/databases.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/secretchoice.h"
 
@@ -54,7 +53,7 @@ QStringList describeDifferingPasswords(const DeploymentInput &input,
             notes.append(Text::tr("The nodes will have different values for %1 (%2).")
                              .arg(name, groups.join(u" | "_s)));
     }
-    return notes.isEmpty() ? notes : notes << remedyText(Remedy::UnifyPasswords);
+    return notes.isEmpty() ? notes : notes << differingPasswordsAdvice();
 }
 
 } // namespace das

@@ -1,7 +1,6 @@
 #include "base/plan/sampleplan.h"
 #include "base/plan/timezones.h"
 #include "base/profile/hostneeds.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/rules/rules.h"
 #include "setup/rules/ruletools.h"
@@ -54,12 +53,11 @@ void checkDeploymentPatternSupported(const RuleInput &input, Issues &issues)
         input.profile->patterns.contains(input.plan.pattern))
         return;
     const Pattern supportedPattern = input.profile->patterns.first();
-    issues.add(
-        u"pattern"_s,
-        remedyText(Remedy::AvoidPattern, input.profile->title, patternName(input.plan.pattern)),
-        Text::tr("Its guides describe other patterns."),
-        {remedyText(Remedy::SwitchPattern, patternName(supportedPattern)),
-         [supportedPattern](ClusterPlan &plan) { plan.pattern = supportedPattern; }});
+    issues.add(u"pattern"_s,
+               Text::tr("%1 does not support this deployment pattern").arg(input.profile->title),
+               Text::tr("Its guides describe other patterns."),
+               {Text::tr("Use a supported pattern (%1)").arg(patternName(supportedPattern)),
+                [supportedPattern](ClusterPlan &plan) { plan.pattern = supportedPattern; }});
 }
 
 void checkMissingProductPack(const RuleInput &input, Issues &issues)

@@ -1,6 +1,5 @@
 #include "base/plan/databases.h"
 #include "base/plan/databaseservers.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/rules/rules.h"
 #include "setup/rules/ruletools.h"
@@ -19,11 +18,6 @@ Fix makeDefaultDatabaseNameFix(const SharedDatabase &database)
             }};
 }
 
-QString purposeInMessage(const SharedDatabase &database)
-{
-    return remedyText(Remedy::NameSetting, database.key, Text::tr(database.title));
-}
-
 /// Runs `check` only for a cluster, because a standalone server may keep its embedded databases.
 template <void (*check)(const RuleInput &input, Issues &issues)>
 void runCheckIfClustered(const RuleInput &input, Issues &issues)
@@ -39,7 +33,7 @@ void checkMissingDatabaseNames(const RuleInput &input, Issues &issues)
             !(input.plan.databases.*database.member).isPlanned())
             issues.add(database.planKeyOfDatabaseName(),
                        Text::tr("The name of the database \"%1\" is missing")
-                           .arg(purposeInMessage(database)),
+                           .arg(Text::tr(database.title)),
                        (database.tables == TableCreationMethod::ScheduledSparkScripts
                             ? Text::tr("API Manager and all nodes share it, so it must be on %1.")
                             : Text::tr("All nodes share it, so it must be on %1."))
@@ -87,7 +81,7 @@ void checkSharedDatabasesNotEmbedded(const RuleInput &input, Issues &issues)
             database.existsInProduct(input.plan.product) && !database.mayUseEmbeddedH2Database)
             issues.add(database.planKeyOfDatabaseName(),
                        Text::tr("The database \"%1\" is a separate file on each node")
-                           .arg(purposeInMessage(database)),
+                           .arg(Text::tr(database.title)),
                        Text::tr("Other nodes cannot read it."),
                        {Text::tr("Move it to the database server"), [&database](ClusterPlan &plan) {
                             plan.databases.*
@@ -113,8 +107,8 @@ void checkDuplicateDatabaseNames(const RuleInput &input, Issues &issues)
             continue;
         issues.add(sharedDatabaseAt(j).planKeyOfDatabaseName(),
                    Text::tr("%1 and %2 use the same database, %3")
-                       .arg(purposeInMessage(sharedDatabaseAt(i)),
-                            purposeInMessage(sharedDatabaseAt(j)), names[j]),
+                       .arg(Text::tr(sharedDatabaseAt(i).title),
+                            Text::tr(sharedDatabaseAt(j).title), names[j]),
                    Text::tr("You cannot back up or move them separately."),
                    manualFix(Text::tr("Use separate databases only for a new cluster")));
     }

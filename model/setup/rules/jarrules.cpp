@@ -1,6 +1,5 @@
 #include "base/pack/drivers.h"
 #include "base/plan/databases.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/rules/rules.h"
 #include "setup/rules/ruletools.h"
@@ -151,7 +150,9 @@ Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connectio
     const JarInfo *jar = findDriverOnThisComputer(input, *connection.type);
     if (jar == nullptr) {
         const JarDownloadInfo &source = connection.type->recommendedDriver;
-        return manualFix(remedyText(Remedy::DownloadDriver, source.name, source.mavenCoordinates));
+        return manualFix(Text::tr("To download %1 (%2), click Download on the Review page, or add "
+                                  "--fetch-jars when you deploy or create bundles")
+                             .arg(source.name, source.mavenCoordinates));
     }
     return {Text::tr("Use %1").arg(jar->path),
             [name = connection.name, path = jar->path,
@@ -178,7 +179,8 @@ Fix missingSvnClientFix(const RuleInput &input)
         const auto matchingJar =
             std::ranges::find(jarsOnThisComputer, QString(missingJar.name), &JarInfo::name);
         if (matchingJar == jarsOnThisComputer.end())
-            return manualFix(remedyText(Remedy::DownloadSvnClient));
+            return manualFix(Text::tr("To download them, click Download on the Review page, or add "
+                                      "--fetch-jars when you deploy or create bundles"));
         jars.append(matchingJar->path);
     }
     return {Text::tr("Use the SVN client libraries in %1").arg(jars.first().section(u'/', 0, -2)),

@@ -1,5 +1,4 @@
 #include "base/pack/keytool.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/keys/keypair.h"
 #include "setup/rules/rules.h"
@@ -17,13 +16,6 @@ using KeystoreProblems = QList<KeystoreProblem>;
 /// A function that checks a keystore for one kind of problem.
 using KeystoreProblemFinder =
     KeystoreProblems (*)(const RuleInput &input, const KeystoreInspectionResult &inspectedKeystore);
-
-QString keyPairCreationAdvice()
-{
-    if (const Result<QString> keytool = findKeytool(); !keytool)
-        return remedyText(Remedy::InstallKeytool, keytool.error().message);
-    return remedyText(Remedy::CreateKeyPair);
-}
 
 QString defaultPrivateKeyWarning()
 {
@@ -48,7 +40,7 @@ KeystoreProblems findMissingKeystore(const RuleInput & /*input*/,
         {Text::tr("The keystore is not on this computer"),
          Text::tr(
              "Deployed nodes keep their key. A first deployment and node bundles need the file."),
-         remedyText(Remedy::CopyKeystore)}};
+         Text::tr("Copy the keystore to this computer, or run `das-setup keys --from-nodes`")}};
 }
 
 KeystoreProblems findKeystoreFormatProblems(const RuleInput & /*input*/,
@@ -59,7 +51,8 @@ KeystoreProblems findKeystoreFormatProblems(const RuleInput & /*input*/,
     return {{Text::tr("The keystore is in the PKCS12 format, which older versions of Java reject"),
              Text::tr("Java 8u192 reports \"Invalid keystore format\" for the files of current "
                       "tools. DAS Setup also cannot read the certificate of a running node."),
-             remedyText(Remedy::ConvertKeystore)}};
+             Text::tr("With the keystore in the plan, click Convert to JKS on the Security page, "
+                      "or run `das-setup keys`")}};
 }
 
 KeystoreProblems findCertificateExpiryProblems(const RuleInput & /*input*/,
@@ -104,7 +97,8 @@ KeystoreProblems findSkippedKeystoreChecks(const RuleInput & /*input*/,
                  ? Text::tr("The password of the key is not tested")
                  : Text::tr("The contents of the keystore are not checked"),
              Text::tr("This needs the keystore password and Java's keytool."),
-             keytool ? remedyText(Remedy::EnterPasswordToCheckKey, kKeystorePasswordName)
+             keytool ? Text::tr("Enter the keystore password, which is called %1 in a secrets file")
+                           .arg(kKeystorePasswordName)
                      : keytool.error().message}};
 }
 

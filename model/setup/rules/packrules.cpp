@@ -3,9 +3,9 @@
 #include "base/plan/databases.h"
 #include "base/plan/databaseservers.h"
 #include "base/profile/profilecatalog.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/change/baseline.h"
+#include "setup/change/vaultnotes.h"
 #include "setup/rules/rules.h"
 #include "setup/rules/ruletools.h"
 
@@ -112,11 +112,13 @@ void checkUnseenImportedNodes(const RuleInput &input, Issues &issues)
             nodes.append(node.id);
     }
     if (!nodes.isEmpty())
-        issues.add(u"nodes"_s,
-                   Text::tr("Only the plan's own values were checked, and not the files of %1")
-                       .arg(joinFirstFewNames(nodes)),
-                   Text::tr("Their files are not on this computer. An import over SSH saves none."),
-                   manualFix(remedyText(Remedy::CompareWithNodes)));
+        issues.add(
+            u"nodes"_s,
+            Text::tr("Only the plan's own values were checked, and not the files of %1")
+                .arg(joinFirstFewNames(nodes)),
+            Text::tr("Their files are not on this computer. An import over SSH saves none."),
+            manualFix(Text::tr(
+                "Compare the plan with the nodes on the Review page, or run `das-setup diff`")));
 }
 
 /// Reports installation folders in which the plan's product is missing or incomplete. This is only
@@ -280,7 +282,8 @@ void checkMissingMembershipSettings(const RuleInput &input, Issues &issues)
                 pack.planKey,
                 Text::tr("%1 lacks the cluster's membership settings in axis2.xml").arg(pack.name),
                 Text::tr("The plan keeps those of each node. A new node would not join."),
-                manualFix(remedyText(Remedy::CopyRunningNode)));
+                manualFix(Text::tr("On the Nodes page, let each new node take the settings of a "
+                                   "running node (\"like\" in the plan file)")));
     }
 }
 
@@ -301,8 +304,7 @@ void checkMissingSecureVault(const RuleInput &input, Issues &issues)
         if (pack.contents.hasSecureVault || (mayHaveVault && !isConfiguredNode))
             continue;
         issues.add(u"cluster/secureVault"_s,
-                   Text::tr("%1 has no Secure Vault").arg(pack.name) + u". "_s +
-                       remedyText(Remedy::SetUpVault),
+                   Text::tr("%1 has no Secure Vault").arg(pack.name) + u". "_s + vaultSetupAdvice(),
                    {}, {Text::tr("Remove Secure Vault from the plan"), [](ClusterPlan &plan) {
                             plan.cluster.usesSecureVault = false;
                         }});

@@ -1,5 +1,4 @@
 #include "base/profile/poolsettings.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/rules/rules.h"
 #include "setup/rules/ruletools.h"
@@ -32,7 +31,7 @@ void addIssueForAffectedNodes(const RuleInput &input, Issues &issues, Predicate 
 
 Fix makeCustomAdminPasswordFix()
 {
-    return {remedyText(Remedy::GenerateAdminPassword),
+    return {Text::tr("Generate a password"),
             [](ClusterPlan &plan) { plan.security.hasCustomAdminPassword = true; }};
 }
 
@@ -60,7 +59,8 @@ void checkPlanKeepsDefaultAdminPassword(const RuleInput &input, Issues &issues)
         issues.add(u"security/ownAdminLogin"_s,
                    Text::tr("The plan keeps the default administrator password, admin"),
                    Text::tr("Anyone can sign in to the management console, unless you supply "
-                            "another password with every deployment."),
+                            "another password with every deployment. In the plan file, set "
+                            "security/ownAdminLogin, so that a password is generated."),
                    makeCustomAdminPasswordFix());
 }
 

@@ -1,7 +1,6 @@
 #include "base/plan/databases.h"
 #include "base/plan/planvalues.h"
 #include "base/plan/storedplan.h"
-#include "base/support/remedy.h"
 #include "base/support/text.h"
 #include "setup/rules/rules.h"
 
@@ -51,7 +50,7 @@ QStringList keysUnusedByPlan(const ClusterPlan &plan)
 }
 
 /// Adds one issue for all values that begin with one of `prefixes` and differ from their defaults.
-/// Their keys, or in the window their titles, replace %1 in `message`.
+/// Their titles replace %1 in `message`, and the detail lists their keys.
 void reportValues(ClusterPlan plan, const QStringList &prefixes, const QString &message,
                   Issues &issues)
 {
@@ -85,9 +84,9 @@ void reportValues(ClusterPlan plan, const QStringList &prefixes, const QString &
     const QString messageWithTitles = titles.isEmpty()
                                           ? Text::tr("The plan has a value that it does not use")
                                           : message.arg(titles.join(u", "_s));
-    issues.add(keys.first(),
-               remedyText(Remedy::NameSetting, message.arg(keys.join(u", "_s)), messageWithTitles),
-               {}, {Text::tr("Remove the value"), reset});
+    issues.add(keys.first(), messageWithTitles,
+               Text::tr("Keys in the plan file: %1").arg(keys.join(u", "_s)),
+               {Text::tr("Remove the value"), reset});
 }
 
 void checkKeysUnusedByProduct(const RuleInput &input, Issues &issues)

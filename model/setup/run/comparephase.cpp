@@ -2,8 +2,9 @@
 
 #include "base/pack/packarchive.h"
 #include "base/pack/packinspection.h"
-#include "base/support/remedy.h"
 #include "base/support/sha256.h"
+#include "base/support/text.h"
+#include "setup/change/secretchoice.h"
 #include "setup/review/secretdifferences.h"
 
 #include <QFileInfo>
@@ -42,7 +43,10 @@ QString describeMissedKey(const DeploymentRun &run, const QString &node)
                ? Text::tr("%1 has missed the undo of a change of the key or the certificate. Run "
                           "the undo again first")
                      .arg(node)
-               : remedyText(Remedy::FetchMissedKeystore, node);
+               : Text::tr("%1 has missed a change of the key or the certificate, and needs the "
+                          "keystore. Copy it to this computer, or run `das-setup keys "
+                          "--from-nodes`. Then deploy again")
+                     .arg(node);
 }
 
 /// Adds to the comparison what follows from the records of the nodes. Except in a preview, it fails
@@ -183,7 +187,7 @@ Result<> requestPasswords(DeploymentRun &run, const PasswordRequest &request)
             [&](const Secrets &secrets) { addRequestedPasswords(run.input, request, secrets); });
     if (request.names.isEmpty())
         return {};
-    return fail(Text::tr("%1 is missing; use --secrets FILE").arg(request.names.first()));
+    return fail(missingPasswordMessage(request.names.first()));
 }
 
 Result<> compareFiles(DeploymentRun &run)

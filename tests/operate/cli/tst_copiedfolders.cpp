@@ -150,11 +150,11 @@ private slots:
         qunsetenv("DAS_SETUP_MYSQL_PASSWORD");
         const CliRun diff = m_pair->run(u"diff"_s, {u"--offline"_s});
         verify(diff, ExitIssuesFound, "node1: It has missed the deployment of");
-        verify(diff, ExitIssuesFound, "with the current one in --secrets FILE");
+        verify(diff, ExitIssuesFound, "On the command line, use --secrets FILE");
         for (int i = 0; i < 2; ++i) { // The warning outlasts a deployment without the password.
             const CliRun deployment = m_pair->deploy();
             verify(deployment, ExitDone, "different values for admin.password (node1 | node2)");
-            verify(deployment, ExitDone, "with the current one in --secrets FILE");
+            verify(deployment, ExitDone, "On the command line, use --secrets FILE");
         }
         QVERIFY(m_pair->file(u"user-mgt.xml"_s).contains("first-secret"));
 

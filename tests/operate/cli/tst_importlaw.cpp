@@ -93,7 +93,7 @@ private slots:
         // Nothing shows that a single server's "home" on this computer is the imported server.
         NodePlan &node = pair.plan.nodes.first();
         node.home = pair.path(u"node1"_s);
-        QVERIFY(pair.deploy().err.contains("as its \"localFolder\""));
+        QVERIFY(pair.deploy().err.contains("(\"localFolder\" in the plan file)"));
         node.localFolder = node.home;
         pair.edit(file, u"org.h2.Driver"_s, u"com.mysql.jdbc.Driver"_s);
         verifyHarmlessChange(pair);

@@ -600,6 +600,15 @@ private slots:
                       u"x.xml:2: "_s + message);
     }
 
+    void fix_that_names_a_command_also_names_a_page()
+    {
+        for (const KnownError &error : knownErrors()) {
+            const QString fix = error.translatedFix();
+            QVERIFY2(!fix.contains("das-setup "_L1) || fix.contains(" page"_L1),
+                     qPrintable(error.id + u": "_s + fix));
+        }
+    }
+
     void each_known_error_is_recognised_data()
     {
         QTest::addColumn<int>("index");

@@ -207,7 +207,7 @@ private slots:
         QCOMPARE(user.plan().product, kSamplePackProductId);
     }
 
-    void no_wrong_value_is_explained_with_a_plan_key_or_a_command()
+    void no_wrong_value_is_explained_only_with_a_plan_key_or_a_command()
     {
         const test::TemporarySettings settings;
         ClusterPlan withUnusedValues = sevenNodes();
@@ -234,6 +234,11 @@ private slots:
                 }
             }
         }
+        // The command line shows the same texts, so these additions for its users are allowed.
+        texts.replaceInStrings(
+            QRegularExpression(
+                u", or run `[^`]+`|^Keys in the plan file: .*|(?<=a supported pattern) \\(.*\\)"_s),
+            {});
         texts.removeDuplicates();
         QVERIFY(texts.size() > 100);
         test::failIfNotEmpty(texts.filter(QRegularExpression(forbidden.join(u'|'))).join(u'\n'));

@@ -12,11 +12,11 @@
 #include "frame/session/clusterkeys.h"
 #include "frame/session/connectiontests.h"
 #include "frame/session/deploymentstate.h"
+#include "frame/session/fixinwindow.h"
 #include "frame/session/generatedpasswords.h"
 #include "frame/session/recentplans.h"
 #include "frame/session/rememberedpasswords.h"
 #include "frame/session/sandboxrun.h"
-#include "frame/session/windowremedies.h"
 #include "setup/keys/keypair.h"
 #include "setup/rules/derivedvalues.h"
 #include "setup/rules/initialplan.h"
@@ -157,7 +157,6 @@ PlanSession::PlanSession()
       m_deploymentState(std::make_unique<DeploymentState>(*this)),
       m_sandbox(std::make_unique<SandboxRun>(*this))
 {
-    remedyWording<Remedy> = wordRemedyForWindow;
     connect(&m_undoStack, &QUndoStack::cleanChanged, this, &PlanSession::fileStateChanged);
 }
 

@@ -1,6 +1,6 @@
 #include "operate/import/importissues.h"
 
-#include "frame/session/windowremedies.h"
+#include "frame/session/fixinwindow.h"
 #include "frame/steps/stepstatus.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/pagebody.h"

@@ -2,7 +2,6 @@
 
 #include "frame/window/setupwizard.h"
 #include "operate/cluster/clusterpage.h"
-#include "operate/cluster/clusterremedies.h"
 #include "operate/history/historypage.h"
 #include "operate/history/undotarget.h"
 #include "operate/import/importcard.h"
@@ -18,7 +17,6 @@ Operations::Operations(PlanSession &session)
       m_hostAccess(session),
       m_nodeCheck(session, m_hostAccess)
 {
-    remedyWording<ClusterRemedy> = wordClusterRemedyForWindow;
 }
 
 WindowContents Operations::addedTo(WindowContents contents)

@@ -177,8 +177,8 @@ QList<CheckResult> findStatisticsNameIssues(const ProbeInput &input, const MySql
              .arg(database.name),
          server.statisticsColumns.isEmpty()
              ? alterDatabaseHint(input, server, database)
-             : Text::tr("Convert its tables with the SQL statements that das-setup test --json "
-                        "prints as “conversion”. The troubleshooting guide explains the steps")}};
+             : Text::tr("Convert its tables as the troubleshooting guide explains. The command "
+                        "das-setup test --json prints the SQL statements as “conversion”")}};
 }
 
 /// Warns if the geolocation database cannot store the name of every place (facts: clients, places).
