@@ -3,6 +3,7 @@
 #include "base/plan/sampleplan.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
+#include "base/support/sha256.h"
 #include "cli/frame/cli.h"
 #include "setup/output/samplepackzip.h"
 #include "support/clirun.h"
@@ -13,7 +14,6 @@
 #include "support/testmain.h"
 #include "support/treesnapshot.h"
 
-#include <QCryptographicHash>
 #include <QDir>
 #include <QDirIterator>
 #include <QFileInfo>
@@ -31,7 +31,7 @@ using test::runCliCommand;
 
 namespace {
 
-/// File contents by output name, such as "sample/minimum-ha/node1/START-HERE.txt".
+/// File contents by output name, such as "node1/START-HERE.txt".
 using Outputs = QMap<QString, QByteArray>;
 
 const QString kUpdateGoldensVariable = u"DAS_SETUP_RECORD"_s;
@@ -126,64 +126,61 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
     return outputs;
 }
 
-/// Returns true if the golden file for the output `name` stores the full text, and false if it
-/// stores only a SHA-256 checksum. Only the human-readable outputs for the sample pack are stored
-/// as text.
-bool isRecordedAsText(const QString &name)
+/// Returns those of `outputs` that are recorded as text: what a reviewer can read, for the sample
+/// pack and the patterns of WSO2's two guides. `variant` is a name such as "sample/minimum-ha".
+Outputs readableOutputs(const QString &variant, Outputs outputs)
 {
-    static const QRegularExpression storedAsTextPattern(
-        u"^sample/[^/]+/(plan.json|check.json|cluster/.*|[^/]+/(changes.diff|START-HERE.txt))$"_s);
-    return storedAsTextPattern.match(name).hasMatch();
-}
-
-QByteArray sha256Hex(const QByteArray &bytes)
-{
-    return QCryptographicHash::hash(bytes, QCryptographicHash::Sha256).toHex();
-}
-
-/// Returns the recorded texts and checksums whose names begin with `prefix`. Checksums are stored
-/// in one file per output file name, so that changes to different outputs cause no merge conflicts.
-Outputs readGoldens(const QString &prefix)
-{
-    Outputs outputs;
-    addFolderToOutputs(outputs, {}, goldensFolder() + u"texts"_s);
-    for (const QFileInfo &file : QDir(goldensFolder() + u"sums"_s).entryInfoList(QDir::Files)) {
-        for (const QByteArray &line :
-             readFile(file.filePath()).value_or(QByteArray()).split('\n')) {
-            if (!line.isEmpty())
-                outputs.insert(QString::fromUtf8(line.mid(66)), line.first(64));
-        }
-    }
-    outputs.removeIf([&](const Outputs::iterator &it) { return !it.key().startsWith(prefix); });
+    static const QRegularExpression readableName(
+        u"^sample/(minimum-ha|fully-distributed)/(plan.json|check.json|cluster/.*|[^/]+/(changes.diff|START-HERE.txt))$"_s);
+    outputs.removeIf([&variant](const Outputs::iterator &output) {
+        return !readableName.match(variant + u'/' + output.key()).hasMatch();
+    });
     return outputs;
 }
 
-/// Replaces the golden files below `prefix` with `outputs`. Fails if a file cannot be written.
-Result<> recordGoldens(const QString &prefix, const Outputs &outputs)
+/// Returns one checksum of the names and the contents of all `outputs`.
+QString checksumOf(const Outputs &outputs)
 {
-    QDir(goldensFolder() + u"texts/"_s + prefix).removeRecursively();
-    Outputs allOutputs = readGoldens({});
-    allOutputs.removeIf([&](const Outputs::iterator &it) { return it.key().startsWith(prefix); });
-    allOutputs.insert(outputs);
-    QMap<QString, QByteArray> checksumFiles; // The content of each checksum file, by file name.
-    for (auto output = allOutputs.cbegin(); output != allOutputs.cend(); ++output) {
-        if (!isRecordedAsText(output.key())) {
-            checksumFiles[output.key().section(u'/', -1)] +=
-                output.value() + "  " + output.key().toUtf8() + '\n';
-            continue;
-        }
-        const QString path = goldensFolder() + u"texts/"_s + output.key();
-        QDir().mkpath(QFileInfo(path).path());
-        if (Result<> writeResult = writeFile(path, output.value(), kPublicFileMode); !writeResult)
-            return writeResult;
-    }
-    QDir(goldensFolder() + u"sums"_s).removeRecursively();
-    QDir().mkpath(goldensFolder() + u"sums"_s);
-    for (auto file = checksumFiles.cbegin(); file != checksumFiles.cend(); ++file) {
-        if (Result<> writeResult =
-                writeFile(goldensFolder() + u"sums/"_s + file.key(), file.value(), kPublicFileMode);
-            !writeResult)
-            return writeResult;
+    QString list;
+    for (const auto &[name, bytes] : outputs.asKeyValueRange())
+        list += sha256HexDigest(bytes) + u"  "_s + name + u'\n';
+    return sha256HexDigest(list.toUtf8());
+}
+
+QString checksumsFile()
+{
+    return goldensFolder() + u"checksums.txt"_s;
+}
+
+/// Returns the recorded checksum of each variant. The file has lines "VARIANT CHECKSUM".
+QMap<QString, QString> readChecksums()
+{
+    QMap<QString, QString> checksums;
+    const QString text = QString::fromUtf8(readFile(checksumsFile()).value_or(QByteArray()));
+    for (const QString &line : text.split(u'\n', Qt::SkipEmptyParts))
+        checksums.insert(line.section(u' ', 0, 0), line.section(u' ', 1));
+    return checksums;
+}
+
+Result<> recordChecksum(const QString &variant, const QString &checksum)
+{
+    QMap<QString, QString> checksums = readChecksums();
+    checksums.insert(variant, checksum);
+    QString text;
+    for (const auto &[name, value] : checksums.asKeyValueRange())
+        text += name + u' ' + value + u'\n';
+    return writeFile(checksumsFile(), text.toUtf8(), kPublicFileMode);
+}
+
+/// Replaces the contents of `folder` with `outputs`. Fails if a file cannot be written.
+Result<> saveOutputs(const QString &folder, const Outputs &outputs)
+{
+    QDir(folder).removeRecursively();
+    for (const auto &[name, bytes] : outputs.asKeyValueRange()) {
+        const QFileInfo file(folder + u'/' + name);
+        QDir().mkpath(file.path());
+        if (Result<> written = writeFile(file.filePath(), bytes, kPublicFileMode); !written)
+            return written;
     }
     return {};
 }
@@ -257,25 +254,26 @@ private slots:
             source = writeSamplePack(folder.path()).value();
         else
             QVERIFY_OK(test::StandInPack(product).writeTo(source));
-        const Result<Outputs> generatedOutputs = generateOutputs(product, pattern, source);
-        QVERIFY_OK(generatedOutputs);
-        const QString prefix = pack + u'/' + patternName(pattern) + u'/';
-        Outputs outputs;
-        for (auto output = generatedOutputs->cbegin(); output != generatedOutputs->cend();
-             ++output) {
-            const QString name = prefix + output.key();
-            outputs.insert(name,
-                           isRecordedAsText(name) ? output.value() : sha256Hex(output.value()));
+        const Result<Outputs> outputs = generateOutputs(product, pattern, source);
+        QVERIFY_OK(outputs);
+        const QString variant = pack + u'/' + patternName(pattern);
+        const Outputs texts = readableOutputs(variant, *outputs);
+        if (isUpdatingGoldenFiles()) {
+            QVERIFY_OK(saveOutputs(goldensFolder() + u"texts/"_s + variant, texts));
+            QVERIFY_OK(recordChecksum(variant, checksumOf(*outputs)));
+            QVERIFY_OK(saveOutputs(u"goldens-recorded/"_s + variant, *outputs));
         }
-        if (isUpdatingGoldenFiles())
-            QVERIFY_OK(recordGoldens(prefix, outputs));
-        const QStringList differingNames = differingOutputNames(outputs, readGoldens(prefix));
-        QVERIFY2(
-            differingNames.isEmpty(),
-            qPrintable(u"these outputs are not as recorded:\n  %1\nIf that is meant, record them "
-                       "with\n  %2=1 ctest --test-dir build/dev -R '^tst_goldens$'\nand look at "
-                       "`git diff tests/goldens` before you commit it"_s.arg(
-                           differingNames.join(u"\n  "_s), kUpdateGoldensVariable)));
+        Outputs recordedTexts;
+        addFolderToOutputs(recordedTexts, {}, goldensFolder() + u"texts/"_s + variant);
+        QStringList differences = differingOutputNames(texts, recordedTexts);
+        if (readChecksums().value(variant) != checksumOf(*outputs))
+            differences.append(u"the checksum of all files"_s);
+        const QString leftOutput = QDir().absoluteFilePath(u"goldens-actual/"_s + variant);
+        QVERIFY_OK(saveOutputs(leftOutput, differences.isEmpty() ? Outputs() : *outputs));
+        QVERIFY2(differences.isEmpty(),
+                 qPrintable(u"These outputs are not as recorded:\n  %1\nThe output is in %2. See "
+                            "\"Recorded outputs\" in CONTRIBUTING.md."_s.arg(
+                                differences.join(u"\n  "_s), leftOutput)));
     }
 
     void skips_if_the_real_product_packs_are_missing() { DAS_NEEDS_PRODUCT_PACKS(); }
