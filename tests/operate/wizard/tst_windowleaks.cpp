@@ -28,8 +28,9 @@
 #include <QTabWidget>
 #include <QTemporaryDir>
 #include <QTest>
-#include <QThreadPool>
 #include <QTreeView>
+
+#include <mutex>
 
 using namespace Qt::StringLiterals;
 
@@ -54,9 +55,17 @@ bool containsTestPassword(const QByteArray &bytes)
 }
 
 QByteArray logOutput; ///< All log messages of Qt and of the program.
+std::mutex logMutex;  ///< The background threads log too.
+
+QByteArray recordedLog()
+{
+    const std::lock_guard lock(logMutex);
+    return logOutput;
+}
 
 void recordLogMessage(QtMsgType /*type*/, const QMessageLogContext &context, const QString &text)
 {
+    const std::lock_guard lock(logMutex);
     logOutput += QByteArray(context.category) + ": " + text.toUtf8() + '\n';
 }
 
@@ -187,7 +196,7 @@ void TestWindowLeaks::initTestCase()
     goTo(u"review"_s);
     QTRY_COMPARE_WITH_TIMEOUT(changes.state(), PlannedChanges::State::Ready,
                               kBackgroundWorkTimeoutMs);
-    QVERIFY(logOutput.contains("das.change: "));
+    QVERIFY(recordedLog().contains("das.change: "));
 }
 
 void TestWindowLeaks::goTo(const QString &step)
@@ -406,7 +415,7 @@ QStringList TestWindowLeaks::verifyNoFileLeaks() const
 void TestWindowLeaks::cleanup()
 {
     verifyNoFileLeaks();
-    for (const QByteArray &line : logOutput.split('\n'))
+    for (const QByteArray &line : recordedLog().split('\n'))
         QVERIFY2(!containsTestPassword(line), line.constData());
 }
 
