@@ -30,6 +30,7 @@ install_missing() {
             return 0
         fi
         run_apt update || echo "A package source could not be read. This script continues with the others."
+        run_apt check || true # This waits for the end of another installation, whose half-done state would mislead the choice.
         choose_packages
         [ -z "$chosen" ] || install_chosen_packages
         [ "$chosen" = "$missing" ] || return 0
