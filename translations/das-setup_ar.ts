@@ -12957,6 +12957,10 @@
         <source>Test the connection (on the Databases page, or with `das-setup test`). Compare the datasource with cipher-text.properties</source>
         <translation>اختبر الاتصال (في صفحة قواعد البيانات، أو باستخدام `das-setup test`). قارن مصدر البيانات بالملف cipher-text.properties</translation>
     </message>
+    <message>
+        <source>a backup of its edited files stays in das-setup-backup, and can contain passwords and the key</source>
+        <translation>تبقى نسخة احتياطية من ملفاتها المعدّلة في das-setup-backup، وقد تحتوي على كلمات المرور والمفتاح</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

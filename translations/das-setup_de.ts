@@ -12773,6 +12773,10 @@
         <source>Test the connection (on the Databases page, or with `das-setup test`). Compare the datasource with cipher-text.properties</source>
         <translation>Testen Sie die Verbindung (auf der Seite „Datenbanken“ oder mit `das-setup test`). Vergleichen Sie die Datenquelle mit cipher-text.properties</translation>
     </message>
+    <message>
+        <source>a backup of its edited files stays in das-setup-backup, and can contain passwords and the key</source>
+        <translation>eine Sicherung seiner bearbeiteten Dateien bleibt in das-setup-backup und kann Passwörter und den Schlüssel enthalten</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

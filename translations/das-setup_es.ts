@@ -12773,6 +12773,10 @@
         <source>Test the connection (on the Databases page, or with `das-setup test`). Compare the datasource with cipher-text.properties</source>
         <translation>Pruebe la conexión (en la página Bases de datos o con `das-setup test`). Compare la fuente de datos con cipher-text.properties</translation>
     </message>
+    <message>
+        <source>a backup of its edited files stays in das-setup-backup, and can contain passwords and the key</source>
+        <translation>una copia de seguridad de sus archivos editados permanece en das-setup-backup y puede contener contraseñas y la clave</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

@@ -12773,6 +12773,10 @@
         <source>Test the connection (on the Databases page, or with `das-setup test`). Compare the datasource with cipher-text.properties</source>
         <translation>Teste a conexão (na página Bancos de dados ou com `das-setup test`). Compare o datasource com cipher-text.properties</translation>
     </message>
+    <message>
+        <source>a backup of its edited files stays in das-setup-backup, and can contain passwords and the key</source>
+        <translation>um backup de seus arquivos editados permanece em das-setup-backup e pode conter senhas e a chave</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

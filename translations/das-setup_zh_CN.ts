@@ -12727,6 +12727,10 @@
         <source>Test the connection (on the Databases page, or with `das-setup test`). Compare the datasource with cipher-text.properties</source>
         <translation>请测试连接（在“数据库”页面，或用 `das-setup test`），并将数据源与 cipher-text.properties 比较</translation>
     </message>
+    <message>
+        <source>a backup of its edited files stays in das-setup-backup, and can contain passwords and the key</source>
+        <translation>其已编辑文件的备份保留在 das-setup-backup 中，可能包含密码和密钥</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

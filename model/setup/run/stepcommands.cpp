@@ -148,6 +148,10 @@ void recordFileMessages(const QList<KeyValueLine> &lines, NodeProgress &progress
         appendSentence(progress.message,
                        Text::tr("the passwords and the key that DAS Setup wrote are deleted, also "
                                 "in its backups; its logs, its index and what it had before stay"));
+    if (!valuesForKey(lines, "kept_backups"_L1).isEmpty())
+        appendSentence(progress.message,
+                       Text::tr("a backup of its edited files stays in das-setup-backup, and can "
+                                "contain passwords and the key"));
     progress.warnings += valuesForKey(lines, "warning"_L1);
 }
 

@@ -26,7 +26,9 @@ restore_files() {
     while find_undo_argument; do
         run_node_script "$(print_node_script_path)" undo "$undo_argument" || exit
         report changed yes
-        ! has_no_bundle || report deleted_backups yes
+        has_no_bundle || continue
+        # node.sh keeps a whole backup if it has an edited file.
+        if [ -d "$backups" ]; then report kept_backups yes; else report deleted_backups yes; fi
     done
 }
 

@@ -303,7 +303,11 @@ private slots:
         createFile(u"node1/"_s + file, "edited");
         VERIFY_RESULT(undo(), ExitIssuesFound, u"carbon.xml was edited"_s);
         QVERIFY(QFileInfo::exists(path(u"node2/"_s + file)));
-        VERIFY_RESULT(undo({u"--force"_s}), ExitDone, u"its folder is now "_s + path(u"node1."_s));
+        const test::CliRun run = undo({u"--force"_s});
+        VERIFY_RESULT(run, ExitDone, u"its folder is now "_s + path(u"node1."_s));
+        QVERIFY2(run.out.count("can contain passwords") == 1 &&
+                     run.out.count("DAS Setup wrote are deleted") == 1,
+                 run.out.constData());
         const QString backups = entries({}, u"node1.*"_s).value(0) + u"/das-setup-backup/"_s;
         const QString backup = backups + entries(backups, u"undone-*"_s).value(0);
         QCOMPARE(readFile(path(backup + u'/' + file)).value_or("missing"), "edited");
