@@ -107,21 +107,20 @@ CheckResult combineIssues(const QList<CheckResult> &issues, const QString &succe
 {
     if (issues.isEmpty())
         return {ProbeStatus::Passed, successSummary, successHint, details};
-    CheckResult combinedResult{ProbeStatus::Warned, {}, {}, details};
+    ProbeStatus status = ProbeStatus::Warned;
+    SuggestedFix fix = SuggestedFix::None;
     QStringList summaries;
     QStringList hints;
     for (const CheckResult &issue : issues) {
         if (issue.status == ProbeStatus::Failed)
-            combinedResult.status = ProbeStatus::Failed;
+            status = ProbeStatus::Failed;
         summaries.append(issue.summary);
         if (!issue.hint.isEmpty() && !hints.contains(issue.hint))
             hints.append(issue.hint);
-        if (combinedResult.facts.fix == SuggestedFix::None)
-            combinedResult.facts.fix = issue.facts.fix;
+        if (fix == SuggestedFix::None)
+            fix = issue.facts.fix;
     }
-    combinedResult.summary = summaries.join(u"; "_s);
-    combinedResult.hint = hints.join(u". "_s);
-    return combinedResult;
+    return {status, summaries.join(u"; "_s), hints.join(u". "_s), details, {.fix = fix}};
 }
 
 QString localizedNumber(qsizetype value)
