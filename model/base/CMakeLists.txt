@@ -41,6 +41,7 @@ das_add_model_library(plan
     sshvalues.cpp
     storedplan.cpp
     timezones.cpp
+    urloptions.cpp
 )
 target_link_libraries(das_plan PUBLIC das_support)
 if(DAS_SANITIZE MATCHES "undefined")

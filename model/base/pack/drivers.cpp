@@ -141,10 +141,15 @@ bool isInDownloadFolder(const QString &path)
     return path.section(u'/', -3, -2) == jarDownloadFolder().section(u'/', -2);
 }
 
+bool isSpareDriver(const QString &path)
+{
+    return isInDownloadFolder(path) && path.section(u'/', -1) != kConnectorJ8Jar.name;
+}
+
 QString chosenDriver(const ClusterPlan &plan, const DatabaseType &type)
 {
     QStringList paths = plannedDrivers(plan, type);
-    paths.removeIf(isInDownloadFolder);
+    paths.removeIf(isSpareDriver);
     return paths.value(0);
 }
 

@@ -3,6 +3,7 @@
 #include "base/pack/drivers.h"
 #include "base/pack/logging.h"
 #include "base/plan/databaseservers.h"
+#include "base/plan/urloptions.h"
 #include "base/support/fileio.h"
 #include "base/support/process.h"
 #include "base/support/sha256.h"
@@ -141,6 +142,36 @@ bool hasOnlySampleNodes(const ClusterPlan &plan)
            });
 }
 
+const JarDownloadInfo &driverToDownload(const DatabaseConnection &connection)
+{
+    const DatabaseType &type = *connection.type;
+    const bool needsVersion8 = connection.driverJar.section(u'/', -1) == kConnectorJ8Jar.name ||
+                               connection.driverClass == type.driverClassNames.back() ||
+                               !urlOption(connection.urlOptions, u"sslMode"_s).isEmpty();
+    return isMySql(type) && needsVersion8 ? kConnectorJ8Jar : type.recommendedDriver;
+}
+
+void chooseConnectorJ8(ClusterPlan &plan)
+{
+    for (DatabaseConnection &connection : plan.connections) {
+        const DatabaseType *type = requiredJdbcDriverType(plan, connection);
+        if (type == nullptr || !isMySql(*type))
+            continue;
+        connection.driverJar = kConnectorJ8Jar.name;
+        connection.driverClass = type->driverClassNames.back();
+    }
+}
+
+bool awaitsDriverDownload(const DatabaseConnection &connection, const JarInventory &jars)
+{
+    const QString &path = connection.driverJar;
+    if (path == kConnectorJ8Jar.name) // A file of this name may lie beside the plan.
+        return !jars.jarInfoByPathInPlan.value(path).wasManifestRead;
+    const bool isColleaguesDownload =
+        isInDownloadFolder(path) && path != downloadedJarPath(kConnectorJ8Jar);
+    return isColleaguesDownload && path.section(u'/', -1) == kConnectorJ8Jar.name;
+}
+
 QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs)
 {
     if (usesSamplePack(plan))
@@ -160,8 +191,17 @@ QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspection
         if (isMissingFromAnyPack([&](const PackInspectionResult &pack) {
                 return loadedDrivers(plan, *connection.type, pack.driverPaths).isEmpty();
             }))
-            jars.append(connection.type->recommendedDriver);
+            jars.append(driverToDownload(connection));
     }
+    const auto awaitsDownload = [&packs](const DatabaseConnection &connection) {
+        return awaitsDriverDownload(connection, packs.jars);
+    };
+    const auto lacksVersion8 = [](const PackInspectionResult &pack) {
+        return pack.driverPaths.filter(u'/' + kConnectorJ8Jar.name).isEmpty();
+    };
+    if (std::ranges::any_of(plan.connections, awaitsDownload) &&
+        (sources.isEmpty() || isMissingFromAnyPack(lacksVersion8)))
+        jars.append(kConnectorJ8Jar);
     if (plan.deploymentSync.kind != DeploymentSyncKind::Svn)
         return jars;
     const QStringList &svnClientJars = plan.deploymentSync.clientJars;
@@ -183,6 +223,13 @@ JarDownloadInfo jarForManualDownload(const JarDownloadInfo &jar)
 bool isJarDownloaded(const JarDownloadInfo &jar)
 {
     return readVerifiedJar(jar, downloadedJarPath(jar)).has_value();
+}
+
+QString downloadAdvice(const JarDownloadInfo &jar)
+{
+    return Text::tr("To download %1 (%2), click Download on the Review page, or add "
+                    "--fetch-jars when you deploy or create bundles")
+        .arg(jar.name, jar.mavenCoordinates);
 }
 
 QList<Result<QString>> downloadJars(const QList<JarDownloadInfo> &jars,
@@ -208,7 +255,7 @@ QList<Result<QString>> downloadJars(const QList<JarDownloadInfo> &jars,
 
 QStringList downloadedJarNames()
 {
-    QList<JarDownloadInfo> jars = missingSvnJars({});
+    QList<JarDownloadInfo> jars = missingSvnJars({}) << kConnectorJ8Jar;
     for (const DatabaseType &type : databaseTypes())
         jars.append(type.recommendedDriver);
     jars.removeIf([](const JarDownloadInfo &jar) { return !isJarDownloaded(jar); });
@@ -256,7 +303,9 @@ void addJarToPlan(ClusterPlan &plan, const QString &path)
     if (type == nullptr)
         return plan.deploymentSync.clientJars.append(path);
     for (DatabaseConnection &connection : plan.connections) {
-        if (requiredJdbcDriverType(plan, connection) == type && connection.driverJar.isEmpty()) {
+        const bool lacksJar =
+            connection.driverJar.isEmpty() || awaitsDriverDownload(connection, {});
+        if (requiredJdbcDriverType(plan, connection) == type && lacksJar) {
             connection.driverJar = path;
             connection.driverClass = type->driverClassNames[jar.isConnectorJ8OrLater() ? 1 : 0];
         }

@@ -15,10 +15,23 @@ bool usesSamplePack(const ClusterPlan &plan);
 /// Returns true if the nodes are only folders of the sample pack, with loopback addresses.
 bool hasOnlySampleNodes(const ClusterPlan &plan);
 
+/// Returns the driver to download for `connection`. That is kConnectorJ8Jar if the connection names
+/// that jar, its class or its parameter sslMode, and otherwise the default of the database type.
+const JarDownloadInfo &driverToDownload(const DatabaseConnection &connection);
+
+/// Makes kConnectorJ8Jar the driver of all MySQL connections of `plan`, in place of any driver that
+/// the nodes have. The plan gets only the jar's name, so that each computer downloads its own copy.
+void chooseConnectorJ8(ClusterPlan &plan);
+/// Returns true if `connection` names kConnectorJ8Jar, but not as a file that this computer has.
+bool awaitsDriverDownload(const DatabaseConnection &connection, const JarInventory &jars);
+
 /// Returns the JDBC drivers and SVN client libraries that the nodes need but that are neither in
 /// the plan nor in the files that jarSourceOf() returns. Nothing is known to be missing on a node
 /// whose files are unknown.
 QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs);
+
+/// Returns a translated sentence that says how to download `jar` in both programs.
+QString downloadAdvice(const JarDownloadInfo &jar);
 
 /// Downloads the `jars` that are not in jarDownloadFolder() yet, and returns the path or the error
 /// of each jar, in the same order. One run of Maven does the download, so the user's mirrors and
@@ -49,7 +62,8 @@ QStringList addDownloadedJars(ClusterPlan &plan, const QString &packPath);
 JarDownloadInfo jarForManualDownload(const JarDownloadInfo &jar);
 
 /// Adds the jar at `path` to the plan. A JDBC driver is assigned to each connection of its database
-/// type that has no driver yet. Any other jar is added as a Subversion client library.
+/// type that has no driver yet, or awaits its download. Any other jar is added as a Subversion
+/// client library.
 void addJarToPlan(ClusterPlan &plan, const QString &path);
 
 } // namespace das

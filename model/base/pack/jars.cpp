@@ -148,6 +148,14 @@ QString JarInfo::name() const
     return path.section(u'/', -1).section(u'\\', -1);
 }
 
+bool JarInfo::ignoresSslMode() const
+{
+    if (version.isNull())
+        return false;
+    return (kind == JarKind::ConnectorJ && version < QVersionNumber(8, 0, 13)) ||
+           (kind == JarKind::MariaDbDriver && version.majorVersion() < 3);
+}
+
 JarInfo identifyJarByFileName(const QString &path)
 {
     JarInfo jar{path, JarKind::Other, {}};

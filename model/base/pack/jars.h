@@ -86,6 +86,9 @@ struct JarInfo {
     {
         return kind == JarKind::ConnectorJ && !version.isNull() && version.majorVersion() < 8;
     }
+    /// Returns whether the jar is a driver for MySQL that is known to be too old for the URL
+    /// parameter sslMode (facts: databases, server certificate).
+    bool ignoresSslMode() const;
 
     bool operator==(const JarInfo &) const = default;
 };

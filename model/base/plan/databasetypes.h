@@ -81,6 +81,13 @@ struct JarDownloadInfo {
     QLatin1StringView page;
 };
 
+/// The Connector/J for plans that the default download cannot serve, such as those that encrypt
+/// their connections (facts: databases, client certificate).
+inline constexpr JarDownloadInfo kConnectorJ8Jar{
+    "mysql-connector-j-8.0.33.jar"_L1, "com.mysql:mysql-connector-j:8.0.33"_L1,
+    "e2a3b2fc726a1ac64e998585db86b30fa8bf3f706195b78bb77c5f99bf877bd9"_L1,
+    "https://downloads.mysql.com/archives/c-j/"_L1};
+
 /// Describes one kind of database server, based on the vendor's manuals and the requirements of the
 /// WSO2 products. A new kind needs a row in databaseTypes(), a connection test and unit tests.
 struct DatabaseType {

@@ -39,8 +39,12 @@ QString resolvePlanPath(const QString &path, const QString &planFile)
 
 void resolvePlanPaths(ClusterPlan &plan, const QString &planFile)
 {
-    for (QString *path : localPathsExceptPack(plan))
-        *path = resolvePlanPath(*path, planFile);
+    for (QString *path : localPathsExceptPack(plan)) {
+        const QString resolved = resolvePlanPath(*path, planFile);
+        // The name alone stands for a download; see chooseConnectorJ8().
+        if (*path != kConnectorJ8Jar.name || QFileInfo::exists(resolved))
+            *path = resolved;
+    }
 }
 
 void keepPathTargets(ClusterPlan &plan, const QString &oldPlanFile, const QString &newPlanFile)

@@ -3,6 +3,7 @@
 #include "base/document/secretvalues.h"
 #include "base/pack/drivers.h"
 #include "base/pack/home.h"
+#include "base/pack/jardownloads.h"
 #include "base/pack/packfiles.h"
 #include "base/plan/databases.h"
 #include "base/profile/startline.h"
@@ -52,7 +53,7 @@ bool isRedundantDownloadedDriver(const QString &jarPath, const ProductProfile &p
                                  const PackSource &pack)
 {
     const DatabaseType *type = databaseTypeOfJar(jarPath.section(u'/', -1));
-    return type != nullptr && isInDownloadFolder(jarPath) &&
+    return type != nullptr && isSpareDriver(jarPath) &&
            !driversAmong(jarPathsIn(pack, profile), *type).isEmpty();
 }
 
@@ -84,6 +85,9 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile,
             const Result<QByteArray> bytes = readRegularFile(jarVariables[u"item.path"_s]);
             if (!bytes && hasJar(pack, path, std::nullopt, {}))
                 continue; // Only the administrator who has deployed the jar needs it.
+            if (!bytes && jarVariables[u"item.path"_s] == kConnectorJ8Jar.name)
+                return failAtPlanSetting(jarVariables[u"item.where"_s],
+                                         {downloadAdvice(kConnectorJ8Jar)});
             if (!bytes)
                 return failAtPlanSetting(jarVariables[u"item.where"_s], bytes.error());
             const Result<std::optional<PackFile>> jarOnNode = pack.read(path);

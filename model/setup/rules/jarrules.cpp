@@ -1,4 +1,5 @@
 #include "base/pack/drivers.h"
+#include "base/pack/jardownloads.h"
 #include "base/plan/databases.h"
 #include "base/support/text.h"
 #include "setup/rules/rules.h"
@@ -21,13 +22,14 @@ const JarInfo *findJarOnThisComputer(const RuleInput &input, JarKind kind)
     return matchingJar == jars.end() ? nullptr : &*matchingJar;
 }
 
-const JarInfo *findDriverOnThisComputer(const RuleInput &input, const DatabaseType &type)
+const JarInfo *findDriverOnThisComputer(const RuleInput &input,
+                                        const DatabaseConnection &connection)
 {
-    if (isMySql(type))
+    const QString name = driverToDownload(connection).name;
+    if (isMySql(*connection.type) && name != kConnectorJ8Jar.name)
         return findJarOnThisComputer(input, JarKind::ConnectorJ);
     const QList<JarInfo> &jars = input.packs.jars.discoveredJars;
-    const auto matchingJar =
-        std::ranges::find(jars, QString(type.recommendedDriver.name), &JarInfo::name);
+    const auto matchingJar = std::ranges::find(jars, name, &JarInfo::name);
     return matchingJar == jars.end() ? nullptr : &*matchingJar;
 }
 
@@ -60,7 +62,7 @@ void checkOneDriverForEachType(const RuleInput &input, Issues &issues)
         const QString name = input.jar(connection.driverJar).name();
         const DatabaseType *type = databaseTypeOfJar(name);
         const QString chosen = type == nullptr ? QString() : chosenDriver(input.plan, *type);
-        if (!chosen.isEmpty() && !isInDownloadFolder(connection.driverJar) &&
+        if (!chosen.isEmpty() && !isSpareDriver(connection.driverJar) &&
             input.jar(chosen).name() != name)
             issues.add(connectionPlanKey(connection, "driverJar"_L1),
                        Text::tr("The plan has two %1 drivers: %2 and %3")
@@ -124,16 +126,63 @@ void checkUnreadableJars(const RuleInput &input, Issues &issues)
             issues.add(planKey, Text::tr("%1 cannot be read").arg(path),
                        Text::tr("The file is missing, or not a jar file."), unusableJarFix(fix));
     };
-    for (const DatabaseConnection &connection : input.plan.connections)
-        reportIfUnreadable(connectionPlanKey(connection, "driverJar"_L1), connection.driverJar,
-                           missingDriverFix(input, connection));
+    for (const DatabaseConnection &connection : input.plan.connections) {
+        const QString planKey = connectionPlanKey(connection, "driverJar"_L1);
+        if (!awaitsDriverDownload(connection, input.packs.jars))
+            reportIfUnreadable(planKey, connection.driverJar, missingDriverFix(input, connection));
+    }
     if (input.plan.deploymentSync.kind == DeploymentSyncKind::Svn) {
         for (const QString &path : input.plan.deploymentSync.clientJars)
             reportIfUnreadable(u"deploymentSync/clientJars"_s, path, missingSvnClientFix(input));
     }
 }
 
+void checkDriverIsDownloaded(const RuleInput &input, Issues &issues)
+{
+    if (input.packs.jars.downloadedNames.contains(kConnectorJ8Jar.name))
+        return;
+    for (const DatabaseConnection &connection : input.plan.connections) {
+        if (awaitsDriverDownload(connection, input.packs.jars) &&
+            jarFileNames(missingJars(input.plan, input.packs)).contains(kConnectorJ8Jar.name))
+            return issues.add(connectionPlanKey(connection, "driverJar"_L1),
+                              Text::tr("%1 is not on this computer yet").arg(kConnectorJ8Jar.name),
+                              {}, missingDriverFix(input, connection));
+    }
+}
+
+/// Reports a driver that would silently ignore the encryption that a URL asks for. Running the
+/// driver cannot find this, because it would send the password to an unverified server.
+void checkDriverKnowsSslMode(const RuleInput &input, Issues &issues)
+{
+    for (const DatabaseConnection &connection : input.plan.connections) {
+        const QString sslMode = urlOption(connection.urlOptions, u"sslMode"_s);
+        if (!isMySql(*connection.type) || sslMode.isEmpty())
+            continue;
+        const QList<NodeDriver> drivers = driversOfNodes(input.plan, *connection.type, input.packs);
+        const auto oldDriver = std::ranges::find_if(drivers, [&input](const NodeDriver &driver) {
+            return input.jar(driver.path).ignoresSslMode();
+        });
+        if (oldDriver == drivers.end() || sslMode.compare("DISABLED"_L1, Qt::CaseInsensitive) == 0)
+            continue;
+        const auto replaceDriver = [name = connection.name](ClusterPlan &plan) {
+            chooseConnectorJ8(plan);
+            for (DatabaseConnection &changed : plan.connections) {
+                if (changed.name == name)
+                    changed.urlOptions = withUrlOption(changed.urlOptions, kNoClientCertificate);
+            }
+        };
+        issues.add(connectionPlanKey(connection, "urlOptions"_L1),
+                   Text::tr("%1 ignores the URL parameter sslMode").arg(oldDriver->name()),
+                   Text::tr("The nodes would not encrypt or verify as the parameter demands."),
+                   {Text::tr("Use %1 with %2").arg(kConnectorJ8Jar.name, kNoClientCertificate),
+                    replaceDriver});
+    }
+}
+
 constexpr Rule kJarRules[] = {
+    {"jar.not-downloaded", Severity::Warning, checkDriverIsDownloaded, "databases, drivers"},
+    {"mysql.url-options.ssl-mode", Severity::Error, checkDriverKnowsSslMode,
+     "databases, server certificate"},
     {"jar.unreadable", Severity::Warning, checkUnreadableJars, "databases, drivers"},
     {"jar.several-drivers", Severity::Error, checkOneDriverForEachType, "databases, one driver"},
     {"pack.several-drivers", Severity::Warning, checkSeveralInstalledDrivers,
@@ -147,13 +196,9 @@ constexpr Rule kJarRules[] = {
 
 Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connection)
 {
-    const JarInfo *jar = findDriverOnThisComputer(input, *connection.type);
-    if (jar == nullptr) {
-        const JarDownloadInfo &source = connection.type->recommendedDriver;
-        return manualFix(Text::tr("To download %1 (%2), click Download on the Review page, or add "
-                                  "--fetch-jars when you deploy or create bundles")
-                             .arg(source.name, source.mavenCoordinates));
-    }
+    const JarInfo *jar = findDriverOnThisComputer(input, connection);
+    if (jar == nullptr)
+        return manualFix(downloadAdvice(driverToDownload(connection)));
     return {Text::tr("Use %1").arg(jar->path),
             [name = connection.name, path = jar->path,
              isConnectorJ8OrLater = jar->isConnectorJ8OrLater()](ClusterPlan &plan) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/plan/clusterplan.h"
+#include "base/plan/urloptions.h"
 #include "base/profile/ports.h"
 #include "setup/rules/validate.h"
 
@@ -51,13 +52,6 @@ bool isValidDatabaseName(QStringView name);
 /// row size limit in a multi-byte character set. This is the case for the analytics add-ons, such
 /// as API Manager Analytics, but not for WSO2 DAS.
 bool hasWideEventTables(const ProductProfile &profile);
-/// Returns the value of the URL parameter `name` in `urlOptions` ("key=value&key=value"), or an
-/// empty string if it is absent. Parameter names are case-insensitive.
-QString urlOption(const QString &urlOptions, const QString &name);
-/// Returns `urlOptions` with `parameter` ("key=value") in place of any other value for its key.
-QString withUrlOption(const QString &urlOptions, const QString &parameter);
-/// Returns `urlOptions` without the URL parameter `name`.
-QString withoutUrlOption(const QString &urlOptions, const QString &name);
 /// Returns true if this version of MariaDB Connector/J does not work with the products, regardless
 /// of URL parameters. The version ranges come from tests with versions 1.5.9 to 4.0.0.
 bool isUnsupportedMariaDbDriver(const QVersionNumber &version);

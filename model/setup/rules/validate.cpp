@@ -183,7 +183,8 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
 bool reportsMissingJar(const Issue &issue)
 {
     return issue.id == "pack.driver"_L1 || issue.id == "pack.svn-client"_L1 ||
-           issue.id == "mysql.driver-jar.missing"_L1 || issue.id == "sync.client-jars.missing"_L1;
+           issue.id == "jar.not-downloaded"_L1 || issue.id == "mysql.driver-jar.missing"_L1 ||
+           issue.id == "sync.client-jars.missing"_L1;
 }
 
 QStringList ruleIds()

@@ -1,6 +1,7 @@
 #include "base/pack/drivers.h"
 #include "base/pack/jardownloads.h"
 #include "base/pack/jars.h"
+#include "base/plan/planpaths.h"
 #include "base/plan/sampleplan.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
@@ -323,6 +324,47 @@ private slots:
         const auto issue = std::ranges::find(issues, u"jar.unreadable"_s, &Issue::id);
         QVERIFY(issue != issues.end());
         QCOMPARE(issue->where, u"connections/main/driverJar"_s);
+    }
+
+    void download_suits_the_class_and_the_parameters_of_the_plan()
+    {
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        plan.deploymentSync = {};
+        plan.connection().driverJar.clear();
+        const auto missing = [&plan] { return jarFileNames(missingJars(plan, {})); };
+        QCOMPARE(missing(), QStringList{u"mysql-connector-java-5.1.49.jar"_s});
+        plan.connection().urlOptions = u"sslMode=REQUIRED"_s;
+        QCOMPARE(missing(), QStringList{kConnectorJ8Jar.name});
+        plan.connection().urlOptions.clear();
+        plan.connection().driverClass = u"com.mysql.cj.jdbc.Driver"_s;
+        QCOMPARE(missing(), QStringList{kConnectorJ8Jar.name});
+    }
+
+    void named_download_replaces_the_driver_of_the_nodes_on_every_computer()
+    {
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        plan.deploymentSync = {};
+        PackInspectionResults packs{PackInspectionResult(), {}};
+        packs.source->driverPaths = {u"lib/mysql-connector-java-5.1.49.jar"_s};
+        chooseConnectorJ8(plan);
+        resolvePlanPaths(plan, m_folder->filePath(u"orders.dasplan"_s));
+        QCOMPARE(jarFileNames(missingJars(plan, packs)), QStringList{kConnectorJ8Jar.name});
+
+        const QString download = jarDownloadFolder() + u'/' + kConnectorJ8Jar.name;
+        packs.jars.downloadedNames = {kConnectorJ8Jar.name};
+        for (const QString &named : {plan.connection().driverJar,
+                                     u"/home/other/das-setup/jars/"_s + kConnectorJ8Jar.name}) {
+            plan.connection().driverJar = named;
+            useDownloadedJars(plan, packs);
+            QCOMPARE(loadedDrivers(plan, defaultDatabaseType(), packs.source->driverPaths),
+                     QStringList{download});
+        }
+
+        // A file of that name beside the plan is an ordinary choice.
+        const QString ownJar = writeJar(kConnectorJ8Jar.name, {});
+        chooseConnectorJ8(plan);
+        resolvePlanPaths(plan, m_folder->filePath(u"orders.dasplan"_s));
+        QCOMPARE(plan.connection().driverJar, ownJar);
     }
 
 private:

@@ -1,3 +1,4 @@
+#include "base/pack/jardownloads.h"
 #include "base/plan/planjson.h"
 #include "base/plan/planvalues.h"
 #include "base/plan/sampleplan.h"
@@ -586,6 +587,9 @@ QList<Mistake> mistakes()
         plan.connections.last().name = plan.databases.metrics.connection = u"second"_s;
         plan.connections.last().driverJar = u"/srv/mysql-connector-java-5.1.46.jar"_s;
     });
+    addRow("error mysql.url-options.ssl-mode connections/main/urlOptions",
+           [](ClusterPlan &plan) { plan.connection().urlOptions += u"&sslMode=VERIFY_CA"_s; });
+    addRow("warning jar.not-downloaded connections/main/driverJar", chooseConnectorJ8);
     addRow("error mysql.driver-jar.not-a-jar connections/main/driverJar",
            [](ClusterPlan &plan) { plan.connection().driverJar = u"/srv/connector.zip"_s; });
     addRow("error database.name.missing databases/metrics/name",

@@ -16,7 +16,7 @@ QList<ProbeInput> splitInputByServer(const ProbeInput &input)
         DatabaseConnection &connection = servers.last().plan.connection();
         const QStringList drivers = input.driversByType.value(connection.type->name);
         if (drivers.isEmpty() ||
-            (!connection.driverJar.isEmpty() && !isInDownloadFolder(connection.driverJar)))
+            (!connection.driverJar.isEmpty() && !isSpareDriver(connection.driverJar)))
             continue;
         servers.last().driversByType = input.driversByType;
         connection.driverJar = drivers.filter(u".jar"_s).value(0);
