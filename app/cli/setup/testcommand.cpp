@@ -7,6 +7,7 @@
 #include "setup/services/databases/nodedrivers.h"
 #include "setup/services/probecatalog.h"
 #include "setup/services/proberunner.h"
+#include "setup/services/probestate.h"
 #include "setup/services/testresults.h"
 
 #include <QJsonObject>
@@ -121,6 +122,12 @@ Row rowOfPassedChecks(const QList<ProbeReport> &passedReports)
     return {probeStatusName(ProbeStatus::Passed), targetText, titles.join(u", "_s)};
 }
 
+bool hasSkippedSignIn(const QList<ProbeReport> &reports)
+{
+    return testVerdict(reports) == ProbeStatus::Skipped &&
+           std::ranges::count(reports, CheckId::SignIn, &ProbeReport::check) > 0;
+}
+
 /// Prints the results of the connection tests for one service, such as the database. To keep the
 /// output short, all passed tests share one line. Consecutive tests that were skipped for the same
 /// reason and target also share a line.
@@ -146,6 +153,9 @@ void printServiceReports(const QList<ProbeReport> &reports, const CommandContext
     rows = withEqualRowsMerged(rows);
     for (Row &row : rows)
         row.subject.prepend(reports.first().probe + u"  "_s);
+    if (hasSkippedSignIn(reports))
+        rows.append({u"not tested"_s, reports.first().probe,
+                     Text::tr("The user and the password were not tested")});
     context.printRows(rows);
 }
 

@@ -26,7 +26,7 @@ Observation observationOfReports(const QList<ProbeReport> &reports)
     const ProbeReport *signIn = reportOfCheck(reports, CheckId::SignIn);
     if (signIn != nullptr && signIn->status == ProbeStatus::Failed)
         return Observation::SignInRefused;
-    switch (worstStatus(reports)) {
+    switch (testVerdict(reports)) {
     case ProbeStatus::Failed:
         return Observation::TestFailed;
     case ProbeStatus::Warned:

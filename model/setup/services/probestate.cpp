@@ -148,6 +148,20 @@ ProbeStatus worstStatus(const QList<ProbeReport> &reports)
     return worstTargetReport == nullptr ? ProbeStatus::Skipped : worstTargetReport->status;
 }
 
+ProbeStatus testVerdict(const QList<ProbeReport> &reports)
+{
+    const ProbeStatus worst = worstStatus(reports);
+    const auto hasSignInThat = [&reports](ProbeStatus status) {
+        return std::ranges::any_of(reports, [status](const ProbeReport &report) {
+            return report.check == CheckId::SignIn && report.status == status;
+        });
+    };
+    // In a list of failover hosts, the sign-in to one of them is enough.
+    const bool isUntested =
+        hasSignInThat(ProbeStatus::Skipped) && !hasSignInThat(ProbeStatus::Passed);
+    return isUntested && worst != ProbeStatus::Failed ? ProbeStatus::Skipped : worst;
+}
+
 TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
                                 const QList<ProbeReport> &reports)
 {
@@ -159,7 +173,10 @@ TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
         if (id.isEmpty())
             continue;
         DiagramElementState &element = state.elements[id];
-        showReportOnDiagramElement(element, worstTargetReport);
+        ProbeReport shownReport = worstTargetReport;
+        if (shownReport.status == ProbeStatus::Passed)
+            shownReport.status = testVerdict(target.reports);
+        showReportOnDiagramElement(element, shownReport);
         // Skip the test named "hosts". It only looks for free ports on this computer, so it cannot
         // tell whether a server is reachable or which version it has.
         if (target.probe == kHostsProbeName)

@@ -69,7 +69,7 @@ bool isTestUnfinished(const ConnectionTest &test)
 {
     return test.state == ConnectionTestState::Stopped ||
            (test.state == ConnectionTestState::Done &&
-            worstStatus(test.reports) == ProbeStatus::Skipped);
+            testVerdict(test.reports) == ProbeStatus::Skipped);
 }
 
 bool hasPassedWithoutProblems(const ConnectionTest &test)

@@ -37,7 +37,7 @@ void addTestToCounts(ConnectionTestCounts &counts, const ConnectionTest &test, b
         ++counts.runningCount;
     if (test.state == ConnectionTestState::Stopped)
         ++counts.stoppedCount;
-    const ProbeStatus worstReportStatus = worstStatus(test.reports);
+    const ProbeStatus worstReportStatus = testVerdict(test.reports);
     const bool hasFailed = worstReportStatus == ProbeStatus::Failed && !isStale;
     // Count the servers that still need a successful test with their current settings. Host name
     // lookups (the "hosts" test) are an exception: they count only if they have failed.
@@ -55,7 +55,7 @@ bool ConnectionTest::hasPassed() const
 {
     if (state != ConnectionTestState::Done || isStale)
         return false;
-    const ProbeStatus worstReportStatus = worstStatus(reports);
+    const ProbeStatus worstReportStatus = testVerdict(reports);
     return worstReportStatus == ProbeStatus::Passed || worstReportStatus == ProbeStatus::Warned;
 }
 

@@ -216,7 +216,9 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
         hint = fault.hint;
     }
     if (failureSummaries.isEmpty() && ranOutOfTime)
-        return run.skipRemainingChecks(Text::tr("The time was up"));
+        return run.report(CheckId::RegionServers, ProbeStatus::Warned,
+                          Text::tr("Not all region servers were tested, because the time was up"),
+                          Text::tr("Allow more time for the test"));
     run.report(CheckId::RegionServers,
                failureSummaries.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
                failureSummaries.isEmpty()

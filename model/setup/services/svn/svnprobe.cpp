@@ -254,8 +254,8 @@ void SvnConnectionTest::reportCertificate()
                           m_run.redacted(certificate.subject), m_run.redacted(certificate.issuer),
                           certificate.validFrom, certificate.validUntil,
                           certificate.sha256Fingerprint, certificate.sha1Fingerprint),
-                 Text::tr("The nodes accept it, but this test does not. Add its issuer to the "
-                          "trusted certificates of this computer to test the rest"),
+                 Text::tr("The nodes accept it, but this test does not. To test the rest, set the "
+                          "environment variable SSL_CERT_FILE to a PEM file with its issuer"),
                  details);
 }
 
