@@ -68,8 +68,9 @@ portable() {
 hosts() {
     as_root=
     [ "$(id -u)" -eq 0 ] || as_root=sudo
+    download_drivers
     # The 900-second timeout is only a guard against a hanging test.
-    $as_root timeout 900 python3 -B tests/hosts/run.py build/release/app/das-setup
+    $as_root env DAS_SETUP_DRIVERS="$DAS_SETUP_DRIVERS" timeout 900 python3 -B tests/hosts/run.py build/release/app/das-setup
 }
 
 # Tests simulated hosts that were restored, cloned, renumbered or switched off.
@@ -97,9 +98,19 @@ hostile() { sh packaging/tryreadme.sh trixie root hostile; }
 # Builds the tests that packaging/test.sh leaves out.
 all_tests() { build_with release all; }
 
+# Downloads the JDBC drivers that tst_jdbcdrivers and the simulated hosts run, and names their folder.
+download_drivers() {
+    export DAS_SETUP_DRIVERS="$PWD/build/drivers"
+    for driver in mysql:mysql-connector-java:5.1.49 mysql:mysql-connector-java:8.0.17 com.mysql:mysql-connector-j:8.0.33 \
+        org.mariadb.jdbc:mariadb-java-client:2.7.12; do
+        mvn -B -q org.apache.maven.plugins:maven-dependency-plugin:2.8:copy -Dartifact="$driver" -DoutputDirectory="$DAS_SETUP_DRIVERS"
+    done
+}
+
 # Runs the tests that packaging/test.sh leaves out. Many of them wait for servers, so several share a core.
 slow() (
     all_tests
+    download_drivers
     keep_test_files_in_memory
     ctest --preset release -L 'variants|slow' -LE long -j "$(count_jobs "$test_megabytes" $((3 * $(available_cores))))"
 )

@@ -232,6 +232,9 @@ def runbook(computer):
     # The hosts share one network, so each host check sees the ports of the servers that already run.
     edit_plan(plan, lambda content: [node.update(port=4000 + index, portOffset=index) for index, node in enumerate(content['nodes'])])
     start_database_server(computer)
+    # The connection test runs the driver, so it must be a real one. packaging/check.sh downloads it.
+    driver, = (computer.work / 'plan').glob('mysql-connector-*.jar')
+    driver.write_bytes(pathlib.Path(os.environ['DAS_SETUP_DRIVERS'], driver.name).read_bytes())
     pack, = (computer.work / 'plan').glob('*.zip')
     with zipfile.ZipFile(pack, 'a') as archive:  # The sample pack has no scripts for the tables.
         for folder in ('dbscripts', 'dbscripts/metrics'):

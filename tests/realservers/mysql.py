@@ -61,7 +61,13 @@ class Sources:
     """Runs java/Sources.java, which opens datasources with any of the drivers."""
 
     def __init__(self):
-        self.process = subprocess.Popen(world.java_command('mysql', 'Sources'), stdin=subprocess.PIPE, text=True,
+        # A started server names its keystore for the whole process, so the drivers offer its key to the database.
+        keystore = world.FOLDER / 'node.jks'
+        keystore.unlink(missing_ok=True)
+        subprocess.run(['keytool', '-genkeypair', '-keyalg', 'RSA', '-dname', 'CN=localhost', '-storetype', 'JKS', '-keystore', keystore,
+                        '-storepass', 'wso2carbon', '-keypass', 'wso2carbon'], check=True, capture_output=True)
+        key_options = f'-Djavax.net.ssl.keyStore={keystore}', '-Djavax.net.ssl.keyStorePassword=wso2carbon'
+        self.process = subprocess.Popen(world.java_command('mysql', *key_options, 'Sources'), stdin=subprocess.PIPE, text=True,
                                         stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, encoding='utf-8')
 
     def request(self, verb, driver, plan, *words):

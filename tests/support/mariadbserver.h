@@ -18,6 +18,8 @@ public:
     /// If `port` is 0, start() chooses a free port.
     explicit MariaDbServer(int port = 0) : m_port(port) {}
 
+    /// Sets the time zone of the server's host for the next start, as a value of the variable TZ.
+    void setTimeZone(const QString &zone) { m_process.setEnvironment(QStringLiteral("TZ"), zone); }
     /// Starts or restarts the server with additional `options`. Returns false if it does not start.
     bool start(const QStringList &options = {});
     void stop() { m_process.stop(); }

@@ -38,7 +38,7 @@ void resetInheritedState()
     static const QRegularExpression keptVariables(
         u"^(PATH|LD_LIBRARY_PATH|TMPDIR|QT_SCALE_FACTOR|QTEST_FUNCTION_TIMEOUT|\\w+SAN_OPTIONS|"
         "DAS_REQUIRE_\\w+|DAS_FIRST_HOUR_\\w+|"
-        "DAS_SETUP_(EXHAUSTIVE|FIELD_CASES|GUIDES|OWN_NETWORK|PALETTE|PLANS|RECORD|SEED|SHUFFLE|STOCK))$"_s);
+        "DAS_SETUP_(DRIVERS|EXHAUSTIVE|FIELD_CASES|GUIDES|OWN_NETWORK|PALETTE|PLANS|RECORD|SEED|SHUFFLE|STOCK))$"_s);
     for (const QString &name : QProcessEnvironment::systemEnvironment().keys()) {
         if (!name.contains(keptVariables))
             qunsetenv(qPrintable(name));

@@ -2,6 +2,7 @@
 
 #include "base/plan/databases.h"
 #include "base/support/text.h"
+#include "cli/setup/fetchjars.h"
 #include "cli/setup/secretsource.h"
 #include "setup/change/knownfiles.h"
 #include "setup/services/databases/nodedrivers.h"
@@ -21,6 +22,12 @@ namespace {
 QString commandForFix(SuggestedFix fix)
 {
     switch (fix) {
+    case SuggestedFix::Encrypt:
+        return Text::tr("Enter them as urlOptions of the connection in the plan");
+    case SuggestedFix::EncryptWithNewDriver:
+        return Text::tr("Enter them as driverJar and urlOptions of the connection in the plan, and "
+                        "%1 as driverClass. Then run `das-setup test --fetch-jars`")
+            .arg(defaultDatabaseType().driverClassNames.back());
     case SuggestedFix::CreateDatabases:
         return Text::tr("Create them with `das-setup databases --create --tables`");
     case SuggestedFix::CreateTables:
@@ -210,8 +217,10 @@ void runProbe(CommandContext &context)
     if (!timeout)
         return context.reportError(ExitUsage, timeout.error());
     std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
-    if (!input || !loadSecrets(*input, requiredPasswordNames(input->plan, *probesToRun), context,
-                               {kAdminPasswordName}))
+    if (!input ||
+        !loadSecrets(*input, requiredPasswordNames(input->plan, *probesToRun), context,
+                     {kAdminPasswordName, kKeystorePasswordName}) ||
+        !fetchMissingJars(*input, context))
         return;
     const ProbeInput probeInput =
         withNodeDrivers({input->plan, input->profile, input->secrets}, inspectKnownFiles(*input));
@@ -245,6 +254,7 @@ Command testCommand()
              {u"--only"_s, OptionKind::Text,
               Text::tr("Only these services: databases, zookeeper, hbase, hdfs, svn, hosts"),
               u"NAME,..."_s, Completion::multipleChoice(probeNames)},
+             fetchJarsOption(),
              timeoutOption()},
             runProbe};
 }

@@ -3,7 +3,7 @@
 #include "base/pack/drivers.h"
 #include "operate/status/servicechecks.h"
 #include "setup/services/databases/databasehosts.h"
-#include "setup/services/jdbc/jdbcclient.h"
+#include "setup/services/jdbc/nodesignin.h"
 #include "setup/services/preparedatabases.h"
 
 #include <algorithm>
@@ -65,7 +65,8 @@ QList<NodeCommandLine> signInCommands(const Rollout &run, const ProbeInput &serv
             loadedDrivers(run.input.plan, *server.plan.connection().type, jars).value(0);
         // Java cannot load the classes of a generated bundle without OSGi.
         if (!inputByDriver.contains(driver) && !isGeneratedBundle(driver))
-            inputByDriver.insert(driver, nodeSignInInput(server, driver, jars.contains(driver)));
+            inputByDriver.insert(
+                driver, nodeSignInInput(server, driver, jars.contains(driver), run.input.source));
         if (const QByteArray input = inputByDriver.value(driver); !input.isEmpty())
             commands.append({.node = node, .arguments = {u"signin"_s}, .input = input});
     }
@@ -100,8 +101,10 @@ QSet<QString> signInToServer(Rollout &run, const ProbeInput &server, const QStri
 {
     QSet<QString> unproved(nodes.begin(), nodes.end());
     const QList<NodeCommandLine> commands = signInCommands(run, server, nodes);
+    if (commands.isEmpty() || wouldTestWithholdPassword(server))
+        return unproved;
     // One node goes first, so that a wrong password does not get the database user locked.
-    if (!commands.isEmpty() && signInFromNodes(run, server, commands.mid(0, 1), unproved))
+    if (signInFromNodes(run, server, commands.mid(0, 1), unproved))
         signInFromNodes(run, server, commands.mid(1), unproved);
     return unproved;
 }

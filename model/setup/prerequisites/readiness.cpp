@@ -17,6 +17,8 @@ QString observationSentence(const ReadinessRow &row)
     const QString names = joinNamesUpTo(row.names, kMaxListedNames);
     switch (row.observation) {
     case Ready:
+        if (row.isDriverUntested)
+            return Text::tr("The password is right, and the databases exist.");
         return row.subject == ReadinessRow::Subject::Jars ? Text::tr("No jar is missing.")
                                                           : Text::tr("The connection test passed.");
     case ReadyWithWarnings:
@@ -53,12 +55,18 @@ ReadinessRow::State ReadinessRow::state() const
     return observation <= Observation::OtherPassword ? State::NotChecked : State::Failing;
 }
 
+bool ReadinessRow::hasWarning() const
+{
+    return observation == Observation::ReadyWithWarnings ||
+           (observation == Observation::Ready && isDriverUntested);
+}
+
 ReadinessRow::Action ReadinessRow::action() const
 {
     switch (observation) {
     case Observation::Ready:
     case Observation::ReadyWithWarnings:
-        return Action::None;
+        return isDriverUntested ? Action::Test : Action::None;
     case Observation::OtherPassword:
         return Action::DeployPassword;
     case Observation::SignInRefused:
@@ -79,8 +87,7 @@ ReadinessRow::Action ReadinessRow::action() const
 QString ReadinessRow::stateKeyword() const
 {
     static const QStringList keywords{u"ok"_s, u"failing"_s, u"not checked"_s};
-    return observation == Observation::ReadyWithWarnings ? u"warning"_s
-                                                         : keywords[qsizetype(state())];
+    return hasWarning() ? u"warning"_s : keywords[qsizetype(state())];
 }
 
 QString ReadinessRow::title() const
@@ -107,6 +114,8 @@ QString ReadinessRow::title() const
 QString ReadinessRow::description() const
 {
     QStringList sentences{observationSentence(*this)};
+    if (isDriverUntested)
+        sentences.append(Text::tr("The nodes' driver was not run."));
     if (advisedMaxConnections > 0)
         sentences.append(
             Text::tr("The server allows too few connections: set max_connections to %1.")
@@ -121,7 +130,7 @@ QList<ReadinessRow> Readiness::openRows() const
 {
     QList<ReadinessRow> open = rows;
     open.removeIf([](const ReadinessRow &row) {
-        return row.observation == ReadinessRow::Observation::Ready;
+        return row.state() == ReadinessRow::State::Ok && !row.hasWarning();
     });
     return open;
 }

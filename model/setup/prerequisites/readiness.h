@@ -47,8 +47,12 @@ struct ReadinessRow {
     QDateTime testedAt = {};        ///< Invalid if the row does not rest on a connection test.
     /// The value of max_connections that the test recommends, or 0 if the server allows enough.
     int advisedMaxConnections = 0;
+    /// True if the test of a database server has passed without running the nodes' present driver.
+    bool isDriverUntested = false;
 
     State state() const;
+    /// Returns true if the state is Ok, but a warning or an untested driver leaves a doubt.
+    bool hasWarning() const;
     Action action() const;
     /// Returns "ok", "warning", "failing" or "not checked". The keyword is not translated.
     QString stateKeyword() const;

@@ -37,6 +37,8 @@ add_library(das_services STATIC
     hosts/hostsprobe.cpp
     hosts/localports.cpp
     jdbc/jdbcclient.cpp
+    jdbc/jdbchelper.cpp
+    jdbc/nodesignin.cpp
     mysql/mysqlcharactersets.cpp
     mysql/mysqlcreation.cpp
     mysql/mysqldriver.cpp

@@ -58,25 +58,28 @@ ReadinessRow databaseServerRow(const ClusterPlan &plan, const QList<ProbeReport>
         row.names.clear(); // Creating the databases would not help.
     if (!row.names.isEmpty())
         row.observation = Observation::DatabasesMissing;
-    else if (row.observation == Observation::Ready && !wereDatabasesChecked &&
-             reportOfCheck(reports, CheckId::SignIn) != nullptr)
-        row.observation = Observation::OnlySignedIn;
     else if (row.state() == ReadinessRow::State::Ok && !wereDatabasesChecked)
-        row.observation = driver != nullptr && driver->status == ProbeStatus::Passed
-                              ? Observation::DatabasesNotChecked
-                              : Observation::NotChecked;
+        row.observation = reportOfCheck(reports, CheckId::Databases) == nullptr
+                              ? Observation::OnlySignedIn
+                              : Observation::DatabasesNotChecked;
+    const auto hasRunDriver = [](const ProbeReport &report) { return report.facts.wasDriverRun; };
+    row.isDriverUntested = row.state() == ReadinessRow::State::Ok &&
+                           std::ranges::none_of(reports, hasRunDriver) && !usesSamplePack(plan);
     return row;
 }
 
-/// Returns true if `report` has judged other drivers than those that the nodes will load.
-bool judgesOtherDrivers(const ProbeReport &report, const QList<NodeDriver> &drivers)
+/// Returns true if `report` depends on other drivers than those that the nodes will load.
+bool judgesOtherDrivers(const ProbeReport &report, const QList<NodeDriver> &drivers,
+                        const QString &driverClass)
 {
     QStringList names;
     for (const NodeDriver &driver : drivers) {
         if (!driver.path.isEmpty())
             names.append(driver.name());
     }
-    return !names.isEmpty() && report.facts.judgedDrivers.value_or(names) != names;
+    const ProbeFacts &facts = report.facts;
+    return facts.judgedDrivers && (facts.judgedDriverClass != driverClass ||
+                                   (!names.isEmpty() && facts.judgedDrivers != names));
 }
 
 QList<ReadinessRow> databaseRows(const ClusterPlan &plan, const PackInspectionResults &packs,
@@ -94,11 +97,10 @@ QList<ReadinessRow> databaseRows(const ClusterPlan &plan, const PackInspectionRe
         reports.removeIf(
             [&](const ProbeReport &report) { return !addresses.contains(report.target); });
         const QList<NodeDriver> drivers = driversOfNodes(plan, *connection.type, packs);
-        const qsizetype outdatedCount = reports.removeIf(
-            [&drivers](const ProbeReport &report) { return judgesOtherDrivers(report, drivers); });
+        reports.removeIf([&](const ProbeReport &report) {
+            return judgesOtherDrivers(report, drivers, connection.driverClass);
+        });
         ReadinessRow row = databaseServerRow(server.plan, reports);
-        if (outdatedCount > 0 && row.state() == ReadinessRow::State::Ok)
-            row.observation = Observation::NotChecked;
         row.address = addresses.join(u", "_s);
         row.passwordNames = perDatabasePasswordNames(server.plan) << passwordName(plan, connection);
         if (row.observation != Observation::NotChecked)

@@ -24,6 +24,7 @@ Result<> runHelperProgram(const ProbeRun &run, const ProgramInvocation &call,
 {
     QProcess process;
     process.setProcessEnvironment(call.environment);
+    process.setWorkingDirectory(call.workingDirectory);
     startLoggedProcess(lcServices(), process, call.program, call.arguments);
     process.write(call.input);
     const bool hasProcessExited = run.waitUntil([&](int timeoutMs) {

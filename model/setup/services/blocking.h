@@ -25,6 +25,7 @@ struct ProgramInvocation {
     QStringList arguments;
     QByteArray input;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    QString workingDirectory = {};
 };
 
 /// Runs a program and passes each line of its standard output to `onOutputLine`.

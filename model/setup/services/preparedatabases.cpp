@@ -61,14 +61,21 @@ Result<TableScriptsByPath> readTableScripts(const DeploymentInput &input)
     return scripts;
 }
 
+/// Returns true if `report` says that the server has refused the user for a lack of encryption.
+bool isRefusalOfPlainText(const ProbeReport &report)
+{
+    return report.check == CheckId::Tls && report.facts.fix != SuggestedFix::None;
+}
+
 /// Returns the report of `check` for each database host that has it. The connection test ends after
 /// `check`, because some later checks write to the database.
-QList<ProbeReport> testDatabasesUpTo(CheckId check, const ProbeInput &input,
+QList<ProbeReport> testDatabasesUpTo(CheckId check, ProbeInput input,
                                      const CancelCheck &isCancelled)
 {
+    input.isQuickTest = true;
     QList<ProbeReport> reports;
     const auto keepReport = [&](const ProbeReport &report) {
-        if (report.check == check)
+        if (report.check == check || (check == CheckId::SignIn && isRefusalOfPlainText(report)))
             reports.append(report);
     };
     for (const ProbeTask &task : probeTasks(input, {kDatabaseProbeName})) {

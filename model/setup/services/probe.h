@@ -80,6 +80,8 @@ struct ProbeError {
         Unreachable, ///< This client got no connection. Another client might get one.
         NotServing,  ///< The server itself has responded that it cannot do its work.
         Standby,     ///< The server has responded that it waits to take over from another one.
+        /// The password was not sent, because the connection is less secure than it must be.
+        PasswordWithheld,
     };
 
     QString summary;
@@ -126,6 +128,12 @@ struct ProbeInput {
     /// The paths of the JDBC drivers that the nodes will load, by DatabaseType::name. An empty path
     /// stands for a node without a known driver. See withNodeDrivers().
     QMap<QString, QStringList> driversByType = {};
+    /// The folders or the product pack from which the nodes get their keystores and truststores. An
+    /// empty path stands for a node whose files are unknown. See withNodeDrivers().
+    QStringList nodeFilePaths = {};
+    /// True if the caller needs only the sign-in and the databases. The test of a database with a
+    /// native client then neither writes nor starts Java.
+    bool isQuickTest = false;
 };
 
 /// One kind of connection test, such as the HBase test. To add a new kind, declare a factory

@@ -12,6 +12,8 @@ namespace {
 const QMap<SuggestedFix, QString> kSuggestedFixNames{
     {SuggestedFix::UseInnoDb, u"use-innodb"_s},
     {SuggestedFix::PrepareThreshold, u"prepare-threshold"_s},
+    {SuggestedFix::Encrypt, u"encrypt"_s},
+    {SuggestedFix::EncryptWithNewDriver, u"encrypt-with-new-driver"_s},
     {SuggestedFix::CreateTables, u"create-tables"_s},
     {SuggestedFix::CreateDatabases, u"create-databases"_s},
     {SuggestedFix::RunSql, u"run-sql"_s}};
@@ -47,6 +49,10 @@ QJsonObject probeFactsToJson(const ProbeFacts &facts)
     }
     if (facts.judgedDrivers)
         json[u"judgedDrivers"] = QJsonArray::fromStringList(*facts.judgedDrivers);
+    if (!facts.judgedDriverClass.isEmpty())
+        json[u"driverClass"] = facts.judgedDriverClass;
+    if (facts.wasDriverRun)
+        json[u"wasDriverRun"] = true;
     if (facts.fix != SuggestedFix::None)
         json[u"fix"] = kSuggestedFixNames.value(facts.fix);
     return json;
@@ -57,6 +63,8 @@ ProbeFacts probeFactsFromJson(const QJsonObject &json)
     const auto names = [&json](QStringView key) { return json[key].toVariant().toStringList(); };
     ProbeFacts facts{.product = json[u"product"].toString(),
                      .version = json[u"version"].toString(),
+                     .judgedDriverClass = json[u"driverClass"].toString(),
+                     .wasDriverRun = json[u"wasDriverRun"].toBool(),
                      .fix = kSuggestedFixNames.key(json[u"fix"].toString(), SuggestedFix::None)};
     if (json.contains(u"used"))
         facts.isEncrypted = json[u"used"].toBool();

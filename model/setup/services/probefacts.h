@@ -18,9 +18,12 @@ enum class SuggestedFix : quint8 {
     /// Adds prepareThreshold=0 to the JDBC URLs of a PostgreSQL server. That turns off server-side
     /// prepared statements, which fail behind a connection pooler such as PgBouncer.
     PrepareThreshold,
-    CreateTables,    ///< Creates the product's missing tables.
-    CreateDatabases, ///< Creates the missing databases, for which the user has the privileges.
-    RunSql,          ///< An administrator must create the missing databases with SQL statements.
+    /// Sets the URL parameters with which the nodes can encrypt their connections to MySQL.
+    Encrypt,
+    EncryptWithNewDriver, ///< Does the same, and replaces a driver that is too old for that.
+    CreateTables,         ///< Creates the product's missing tables.
+    CreateDatabases,      ///< Creates the missing databases, for which the user has the privileges.
+    RunSql, ///< An administrator must create the missing databases with SQL statements.
 };
 
 /// The number of tables by the name of the database.
@@ -51,8 +54,10 @@ struct ProbeFacts {
     /// Set if the user database has an administrator. True if admin.password is its password.
     std::optional<bool> isAdminPasswordRight = {};
     std::optional<ConnectionCounts> connections = {};
-    /// The file names of the JDBC drivers that the check has judged.
+    /// The file names of the JDBC drivers on which the result depends, and the driver class.
     std::optional<QStringList> judgedDrivers = {};
+    QString judgedDriverClass = {};
+    bool wasDriverRun = false; ///< True if the driver of every node has connected.
     SuggestedFix fix = SuggestedFix::None;
 };
 

@@ -23,6 +23,11 @@ ProbeScope databaseTestScope(const ProbeInput &input)
 {
     ProbeScope scope;
     scope.plan.connections = input.plan.connections;
+    // Only some checks depend on the driver, and each of them names it; see tieToDrivers().
+    for (DatabaseConnection &connection : scope.plan.connections) {
+        connection.driverJar.clear();
+        connection.driverClass.clear();
+    }
     scope.plan.databases = input.plan.databases;
     scope.plan.eventStore.kind = input.plan.eventStore.kind;
     scope.plan.eventStore.innoDb = input.plan.eventStore.innoDb;

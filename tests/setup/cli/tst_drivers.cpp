@@ -317,31 +317,27 @@ private slots:
     void test_judges_each_driver_that_a_node_will_load()
     {
         createPair();
-        QStringList judged;
         const auto judge = [&] {
-            judged.clear();
+            QStringList judged;
             const PackInspectionResults packs =
                 inspectKnownFiles({m_plan, {}, m_plan.source, &profile()});
             const ProbeInput input = withNodeDrivers({m_plan, &profile(), {}}, packs);
-            return judgeNodeDrivers(
-                       splitInputByServer(input).constFirst(),
-                       [&judged](const ProbeInput &server) {
-                           judged +=
-                               identifyJar(server.plan.connection().driverJar).version.toString();
-                           return CheckResult();
-                       })
-                .status;
+            testNodeDrivers(splitInputByServer(input).constFirst(),
+                            [&judged](const ProbeInput &server) {
+                                const QString jar = server.plan.connection().driverJar;
+                                judged += identifyJar(jar).version.toString();
+                                return DriverTest();
+                            });
+            return judged;
         };
         addJar(u"node1"_s, kOldDriver);
         startServer();
-        QCOMPARE(judge(), ProbeStatus::Skipped);
+        QCOMPARE(judge(), (QStringList{QString(), u"5.1.38"_s}));
         addJar(u"node2"_s, kNewDriver);
         verify(runShell(u"rm node1/repository/components/lib/*.jar"_s));
-        QCOMPARE(judge(), ProbeStatus::Passed);
-        QCOMPARE(judged, (QStringList{u"5.1.38"_s, u"5.1.49"_s}));
+        QCOMPARE(judge(), (QStringList{u"5.1.38"_s, u"5.1.49"_s}));
         choose(u"mysql-connector-j-8.0.33.jar"_s);
-        QCOMPARE(judge(), ProbeStatus::Passed);
-        QCOMPARE(judged, QStringList(u"8.0.33"_s));
+        QCOMPARE(judge(), QStringList(u"8.0.33"_s));
     }
 };
 

@@ -245,7 +245,7 @@ private slots:
         addRow(2059, "method that is not available here", "libmariadb3");
         addRow(2061, "was interrupted: SAID", "allowPublicKeyRetrieval=true");
         addRow(3118, "is locked", "UNLOCK");
-        addRow(3159, "only encrypted connections", "Remove useSSL=false");
+        addRow(3159, "only encrypted connections", "offers a driver");
         addRow(4151, "is locked", "UNLOCK");
         addRow(5010, "is not secure", "mysql_native_password");
         addRow(7777, "Response of", "error 7777");

@@ -1,6 +1,6 @@
 #include "base/plan/sampleplan.h"
 #include "base/profile/profilecatalog.h"
-#include "setup/services/mysql/mysqlserver.h"
+#include "setup/services/mysql/mysqldriver.h"
 #include "setup/services/mysql/mysqltls.h"
 #include "support/testmain.h"
 
@@ -309,141 +309,77 @@ private slots:
         QCOMPARE(verdict.hint.contains(QString::number(advised)), verdict.status == kWarned);
     }
 
-    /// The rows record how real drivers behaved with real servers: Connector/J 5.1.38 to 26.10.0
-    /// with MySQL 5.7.22 to 9.7.4 and MariaDB 10.11 to 11.8.
-    void driver_is_checked_against_the_server_version_data()
+    /// None of these jars exists, so only the rules that need no run of the driver apply.
+    /// tst_jdbcdrivers runs real drivers.
+    void driver_that_was_not_run_never_passes_data()
     {
         QTest::addColumn<QString>("greeting");
-        QTest::addColumn<QString>("tlsVersions");
-        QTest::addColumn<QString>("jar");
+        QTest::addColumn<QString>("version");
         QTest::addColumn<QString>("options");
+        QTest::addColumn<QString>("timeZone");
         QTest::addColumn<ProbeStatus>("status");
         QTest::addColumn<QString>("words");
-        const QString driver5138 = u"mysql-connector-java-5.1.38.jar"_s;
-        const QString driver5146 = u"C:\\jars\\mysql-connector-java-5.1.46-bin.jar"_s;
-        const QString driver5149 = u"/jars/mysql-connector-java-5.1.49.jar"_s;
-        const QString driver8 = u"mysql-connector-j-8.0.33.jar"_s;
-        const QString tlsOffParameters = u"useSSL=false"_s;
-        const QString tlsOnParameters = u"useSSL=true&verifyServerCertificate=false"_s;
-        const QString tlsOnWithProtocol = tlsOnParameters + u"&enabledTLSProtocols=TLSv1.2"_s;
-        const QString tlsOffWithKeyRetrieval = u"useSSL=false&allowPublicKeyRetrieval=true"_s;
-        const QString modernTlsVersions = u"TLSv1.2,TLSv1.3"_s;
-        const QString legacyTlsVersions = u"TLSv1,TLSv1.1,TLSv1.2"_s;
-        const auto addRow = [](const char *name, const QString &greeting, const QString &tls,
-                               const QString &jar, const QString &options, ProbeStatus status,
-                               const QString &words = {}) {
-            QTest::newRow(name) << greeting << tls << jar << options << status << words;
+        const auto addRow = [](const char *name, const QString &greeting, const QString &version,
+                               const QString &options, const QString &timeZone, ProbeStatus status,
+                               const QString &words) {
+            QTest::newRow(name) << greeting << version << options << timeZone << status << words;
         };
-        addRow("5.7, no TLS parameters, 5.1.38", u"5.7.44"_s, legacyTlsVersions, driver5138, {},
-               kWarned, u"since 8u291"_s);
-        addRow("5.7, no TLS parameters, 5.1.46", u"5.7.44"_s, legacyTlsVersions, driver5146, {},
-               kWarned, u"since 8u291"_s);
-        addRow("5.7, no TLS parameters, 5.1.49", u"5.7.44"_s, legacyTlsVersions, driver5149, {},
-               kPassed);
-        addRow("5.7, no TLS parameters, 8", u"5.7.44"_s, legacyTlsVersions, driver8, {}, kPassed);
-        addRow("5.7, no TLS parameters, no jar", u"5.7.44"_s, legacyTlsVersions, {}, {}, kWarned,
-               u"Not every Connector/J can connect"_s);
-        addRow("5.7, off, 5.1.38", u"5.7.44"_s, legacyTlsVersions, driver5138, tlsOffParameters,
-               kPassed);
-        addRow("5.7, off, no jar", u"5.7.44"_s, legacyTlsVersions, {}, tlsOffParameters, kPassed);
-        addRow("8, 5.1.38", u"8.0.36"_s, modernTlsVersions, driver5138, tlsOffWithKeyRetrieval,
-               kFailed, u"too old for MySQL 8.0.36"_s);
-        addRow("8, 5.1.46", u"8.0.36"_s, modernTlsVersions, driver5146, {}, kPassed);
-        addRow("8, off, 5.1.49", u"8.0.36"_s, modernTlsVersions, driver5149, tlsOffParameters,
-               kWarned, u"caching_sha2_password"_s);
-        addRow("8, off, 8", u"8.0.36"_s, modernTlsVersions, driver8, tlsOffParameters, kWarned,
+        const QString usual = u"useSSL=false&allowPublicKeyRetrieval=true"_s;
+        const QString notRun = u"was not run"_s;
+        constexpr ProbeStatus kSkipped = ProbeStatus::Skipped;
+        addRow("usual", u"8.0.36"_s, u"5.1.49"_s, usual, u"CET"_s, kSkipped, notRun);
+        addRow("old driver, MySQL 5.7", u"5.7.44"_s, u"5.1.38"_s, usual, u"CET"_s, kSkipped,
+               notRun);
+        addRow("old driver, MySQL 8", u"8.0.36"_s, u"5.1.38"_s, usual, u"CET"_s, kFailed,
+               u"too old for MySQL 8.0.36"_s);
+        addRow("no public key", u"8.0.36"_s, u"5.1.49"_s, u"useSSL=false"_s, u"UTC"_s, kWarned,
                u"caching_sha2_password"_s);
-        addRow("8, off with the key, 5.1.49", u"8.0.36"_s, modernTlsVersions, driver5149,
-               tlsOffWithKeyRetrieval, kPassed);
-        addRow("9.7, off with the key, 8", u"9.7.4"_s, modernTlsVersions, driver8,
-               tlsOffWithKeyRetrieval, kPassed);
-        addRow("9.7, off with the key, no jar", u"9.7.4"_s, modernTlsVersions, {},
-               tlsOffWithKeyRetrieval, kWarned, u"every"_s);
-        addRow("MariaDB 10, no TLS parameters, 5.1.38", u"5.5.5-10.11.6-MariaDB"_s,
-               modernTlsVersions, driver5138, {}, kPassed);
-        addRow("MariaDB 10, on, 5.1.49", u"5.5.5-10.11.6-MariaDB"_s, modernTlsVersions, driver5149,
-               tlsOnParameters, kFailed, u"too old"_s);
-        addRow("MariaDB 10, TLS on with protocol, 5.1.49", u"5.5.5-10.11.6-MariaDB"_s,
-               modernTlsVersions, driver5149, tlsOnWithProtocol, kPassed);
-        addRow("MariaDB 10, TLS on with protocol, 5.1.38", u"5.5.5-10.11.6-MariaDB"_s,
-               modernTlsVersions, driver5138, tlsOnWithProtocol, kFailed, u"too old"_s);
-        addRow("MariaDB 11, no TLS parameters, 5.1.38", u"11.8.9-MariaDB"_s, modernTlsVersions,
-               driver5138, {}, kFailed, u"too old for MariaDB 11.8.9"_s);
-        addRow("MariaDB 11, off, 5.1.38", u"11.8.9-MariaDB"_s, modernTlsVersions, driver5138,
-               tlsOffParameters, kPassed);
-        addRow("MariaDB 11, no TLS parameters, 5.1.46", u"11.8.9-MariaDB"_s, modernTlsVersions,
-               driver5146, {}, kPassed);
+        addRow("winter", u"8.0.36"_s, u"8.0.22"_s, usual, u"CET"_s, kWarned, u"daylight saving"_s);
+        addRow("winter, mended driver", u"8.0.36"_s, u"8.0.23"_s, usual, u"CET"_s, kSkipped,
+               notRun);
+        addRow("winter, zone in the URL", u"8.0.36"_s, u"8.0.22"_s,
+               usual + u"&serverTimezone=Europe/Berlin"_s, u"CET"_s, kSkipped, notRun);
+        addRow("no summer", u"8.0.36"_s, u"8.0.22"_s, usual, u"UTC"_s, kSkipped, notRun);
     }
-    void driver_is_checked_against_the_server_version()
+    void driver_that_was_not_run_never_passes()
     {
         QFETCH(const QString, greeting);
-        QFETCH(const QString, tlsVersions);
-        QFETCH(const QString, jar);
+        QFETCH(const QString, version);
+        QFETCH(const QString, options);
+        QFETCH(const QString, timeZone);
         QFETCH(const QString, words);
         ProbeInput input = makeProbeInput(u"wso2das-3.1.0"_s);
-        DatabaseConnection &mysql = input.plan.connection();
-        QFETCH(const QString, options);
-        mysql.driverJar = jar;
-        mysql.driverClass =
-            jar.contains(u"-8."_s) ? u"com.mysql.cj.jdbc.Driver"_s : u"com.mysql.jdbc.Driver"_s;
-        mysql.urlOptions = options;
-        MySqlServer server = makeServer(input, greeting, {{u"tls_version"_s, tlsVersions}});
-        MySqlGreeting serverGreeting;
-        serverGreeting.version = server.version;
-        serverGreeting.offersTls = true;
-        server.isEncrypted = usesTls(mysql, serverGreeting);
+        input.plan.connection().driverJar = u"/jars/mysql-connector-java-%1.jar"_s.arg(version);
+        input.plan.connection().urlOptions = options;
+        MySqlServer server = makeServer(
+            input, greeting, {{u"time_zone"_s, u"SYSTEM"_s}, {u"system_time_zone"_s, timeZone}});
         server.authPlugin = server.version.isMySqlAtLeast(8, 0) ? u"caching_sha2_password"_s
                                                                 : u"mysql_native_password"_s;
-        const CheckResult verdict = checkJdbcDriver(input, server);
+        const CheckResult verdict =
+            testMySqlDriver(ProbeRun({}, std::chrono::seconds(1), {}), input, server).result;
         QTEST(verdict.status, "status");
         QVERIFY2(verdict.summary.contains(words), qPrintable(verdict.summary));
-        QCOMPARE(verdict.hint.isEmpty(), verdict.status == kPassed);
+        QVERIFY(!verdict.hint.isEmpty());
     }
 
-    void driver_jar_without_the_driver_class_fails_data()
+    void working_encryption_keeps_a_demanded_verification_data()
     {
-        QTest::addColumn<QString>("driverClass");
-        QTest::addColumn<QString>("jar");
-        QTest::addColumn<QString>("options");
-        QTest::addColumn<QString>("words");
-        const QString mariaDbClass = u"org.mariadb.jdbc.Driver"_s;
-        const QString mariaDbParameters = u"permitMysqlScheme=true&useMysqlMetadata=true"_s;
-        QTest::newRow("none") << QString() << QString() << QString() << u"has no driver class"_s;
-        QTest::newRow("Connector/J 8 class in a 5.1 jar")
-            << u"com.mysql.cj.jdbc.Driver"_s << u"mysql-connector-java-5.1.49.jar"_s << QString()
-            << u"does not contain the class"_s;
-        QTest::newRow("MySQL class in a MariaDB jar")
-            << u"com.mysql.jdbc.Driver"_s << u"mariadb-java-client-2.7.12.jar"_s
-            << mariaDbParameters << u"does not contain the class"_s;
-        QTest::newRow("MariaDB driver without its URL parameters")
-            << mariaDbClass << u"mariadb-java-client-3.5.11.jar"_s << u"useMysqlMetadata=true"_s
-            << u"requires URL parameters"_s;
-        QTest::newRow("MariaDB driver with its URL parameters")
-            << mariaDbClass << u"mariadb-java-client-3.5.11.jar"_s << mariaDbParameters
-            << QString();
-        QTest::newRow("MariaDB driver 2.3 needs no parameters")
-            << mariaDbClass << u"mariadb-java-client-2.3.0.jar"_s << QString() << QString();
-        QTest::newRow("MariaDB driver 1.8 is too old")
-            << mariaDbClass << u"mariadb-java-client-1.8.0.jar"_s << mariaDbParameters
-            << u"is not supported"_s;
-        QTest::newRow("MariaDB driver 4 is too new")
-            << mariaDbClass << u"mariadb-java-client-4.0.0.jar"_s << mariaDbParameters
-            << u"is not supported"_s;
+        QTest::addColumn<QString>("before");
+        QTest::addColumn<QString>("after");
+        QTest::newRow("new plan") << u"useSSL=false&allowPublicKeyRetrieval=true&a=b"_s
+                                  << u"a=b&sslMode=REQUIRED"_s;
+        QTest::newRow("none") << QString() << u"sslMode=REQUIRED"_s;
+        QTest::newRow("unverified")
+            << u"useSSL=true&verifyServerCertificate=false"_s << u"sslMode=REQUIRED"_s;
+        QTest::newRow("verified by 5.1") << u"useSSL=true"_s << u"sslMode=VERIFY_CA"_s;
+        QTest::newRow("MariaDB's spelling")
+            << u"sslMode=verify-full"_s << u"sslMode=VERIFY_IDENTITY"_s;
     }
-    void driver_jar_without_the_driver_class_fails()
+    void working_encryption_keeps_a_demanded_verification()
     {
-        QFETCH(const QString, driverClass);
-        QFETCH(const QString, jar);
-        QFETCH(const QString, options);
-        QFETCH(const QString, words);
-        ProbeInput input = makeProbeInput(u"wso2das-3.1.0"_s);
-        input.plan.connection().driverClass = driverClass;
-        input.plan.connection().driverJar = jar;
-        input.plan.connection().urlOptions = options;
-        const CheckResult verdict =
-            checkJdbcDriver(input, makeServer(input, u"5.5.5-10.11.6-MariaDB"_s, {}));
-        QCOMPARE(verdict.status, words.isEmpty() ? kPassed : kFailed);
-        QVERIFY2(verdict.summary.contains(words), qPrintable(verdict.summary));
+        QFETCH(const QString, before);
+        QFETCH(const QString, after);
+        QCOMPARE(withWorkingEncryption(before, true), after + u"&fallbackToSystemKeyStore=false"_s);
     }
 
     void database_name_differing_only_in_case_is_pointed_out()

@@ -1,3 +1,4 @@
+#include "base/pack/jardownloads.h"
 #include "base/plan/sampleplan.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
@@ -82,9 +83,11 @@ private slots:
         QCOMPARE(observationOf({databaseReport(CheckId::SignIn, Failed)}),
                  Observation::SignInRefused);
         QCOMPARE(observationOf({databaseReport(CheckId::Server, Passed),
+                                databaseReport(CheckId::SignIn, Skipped),
                                 databaseReport(CheckId::Databases, Skipped)}),
                  Observation::NotChecked);
-        QCOMPARE(observationOf({databaseReport(CheckId::Driver, Passed)}),
+        QCOMPARE(observationOf({signIn, databaseReport(CheckId::Databases, Skipped),
+                                databaseReport(CheckId::Driver, Passed)}),
                  Observation::DatabasesNotChecked);
 
         const ProbeFacts facts{.databases = DatabaseInventory{
@@ -143,34 +146,79 @@ private slots:
             false,
             ConnectionCounts{151, 500, 3, 600},
             QStringList{u"driver.jar"_s},
+            u"a.Driver"_s,
+            true,
             SuggestedFix::RunSql};
         const QJsonObject json = QJsonDocument::fromJson(R"({
             "product": "MariaDB", "version": "10.11", "used": false,
             "present": ["a"], "missing": ["b", "c"], "notCreatable": ["c"], "tableCounts": {"a": 2},
             "isAdminPasswordRight": false,
             "maxConnections": 151, "needed": 500, "others": 3, "advised": 600,
-            "judgedDrivers": ["driver.jar"], "fix": "run-sql"})")
+            "judgedDrivers": ["driver.jar"], "driverClass": "a.Driver", "wasDriverRun": true,
+            "fix": "run-sql"})")
                                      .object();
         QCOMPARE(probeFactsToJson(facts), json);
         QCOMPARE(probeFactsToJson(probeFactsFromJson(json)), json);
         QCOMPARE(probeFactsToJson(probeFactsFromJson({})), QJsonObject());
     }
 
-    void test_of_another_driver_does_not_count()
+    void another_driver_withdraws_only_the_result_of_the_driver()
     {
         PackInspectionResults packs{PackInspectionResult(), {}};
         packs.source->driverPaths.append(u"lib/mysql-connector-java-5.1.34.jar"_s);
-        const auto observationAfterTestOf = [&](const QString &jar) {
-            const ProbeReport driver = databaseReport(CheckId::Driver, ProbeStatus::Passed,
-                                                      {.judgedDrivers = QStringList{jar}});
+        const auto rowAfterTestOf = [&](const QString &jar, ProbeStatus status) {
+            const ProbeReport driver =
+                databaseReport(CheckId::Driver, status,
+                               {.judgedDrivers = QStringList{jar},
+                                .judgedDriverClass = m_input.plan.connection().driverClass,
+                                .wasDriverRun = status == ProbeStatus::Passed});
             const TestResult result{m_passedReports + QList{driver}, {}};
             return assessReadiness(m_input, packs, {{kDatabaseProbeName, result}})
-                .rows.constFirst()
-                .observation;
+                .rows.constFirst();
         };
-        QCOMPARE(observationAfterTestOf(u"mysql-connector-java-5.1.34.jar"_s), Observation::Ready);
-        QCOMPARE(observationAfterTestOf(u"mysql-connector-java-5.1.49.jar"_s),
-                 Observation::NotChecked);
+        const QString loaded = u"mysql-connector-java-5.1.34.jar"_s;
+        QCOMPARE(rowAfterTestOf(loaded, ProbeStatus::Passed).stateKeyword(), u"ok"_s);
+        QCOMPARE(rowAfterTestOf(loaded, ProbeStatus::Failed).stateKeyword(), u"failing"_s);
+        for (const ProbeStatus status : {ProbeStatus::Passed, ProbeStatus::Failed}) {
+            const ReadinessRow row = rowAfterTestOf(u"mysql-connector-java-5.1.49.jar"_s, status);
+            QCOMPARE(row.stateKeyword(), u"warning"_s);
+            QCOMPARE(row.description(), u"The password is right, and the databases exist. The "
+                                        "nodes' driver was not run."_s);
+        }
+    }
+
+    void download_of_the_driver_keeps_a_refused_password()
+    {
+        ProbeInput input = m_input;
+        input.plan.connection().driverJar.clear();
+        rememberTestResults(input, {databaseReport(CheckId::SignIn, ProbeStatus::Failed, {})});
+        addJarToPlan(input.plan, u"/jars/mysql-connector-j-8.0.33.jar"_s);
+        QCOMPARE(assessReadiness(input, {}, rememberedTestResults(input)).rows.first().observation,
+                 Observation::SignInRefused);
+    }
+
+    void service_whose_sign_in_was_skipped_is_not_tested()
+    {
+        for (const ProbeStatus status : {ProbeStatus::Passed, ProbeStatus::Warned}) {
+            TestResults results;
+            for (const QString &probe : QStringList{kDatabaseProbeName, kSvnProbeName}) {
+                results[probe].reports = {
+                    databaseReport(CheckId::Server, status, {}),
+                    databaseReport(CheckId::SignIn, ProbeStatus::Skipped, {})};
+                for (ProbeReport &report : results[probe].reports)
+                    report.probe = probe;
+            }
+            const Readiness readiness = assessReadiness(m_input, {}, results);
+            QCOMPARE(std::ranges::count_if(
+                         readiness.rows,
+                         [](const ReadinessRow &row) {
+                             return row.description() ==
+                                    "The connection and its password were not tested."_L1;
+                         }),
+                     2);
+            for (const DiagramElementState &element : readiness.drawing.elements)
+                QVERIFY(element.mark != StatusMark::Passed);
+        }
     }
 
     void jars_that_a_node_copies_are_not_missing()

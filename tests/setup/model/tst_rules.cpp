@@ -539,9 +539,10 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.connection().driverClass = u"org.postgresql.Driver"_s; });
     addRow("warning mysql.driver-class.unknown connections/main/driverClass",
            [](ClusterPlan &plan) { plan.connection().driverClass = u"com.mysql.Driver"_s; });
-    addRow(
-        "warning mysql.driver-class.old-name connections/main/driverClass",
-        [](ClusterPlan &plan) { plan.connection().driverJar = u"mysql-connector-j-8.0.33.jar"_s; });
+    addRow("warning mysql.driver-class.old-name connections/main/driverClass",
+           [](ClusterPlan &plan) {
+               plan.connection().driverJar = u"/srv/mysql-connector-j-8.0.33.jar"_s;
+           });
     addRow("error mysql.driver-class.too-new connections/main/driverClass", [](ClusterPlan &plan) {
         plan.connection().driverClass = u"com.mysql.cj.jdbc.Driver"_s;
     });

@@ -337,10 +337,10 @@ private slots:
         usePgBouncer("pool_mode = session");
         VERIFY_CHECK(u"driver"_s, Failed, u"ignore_startup_parameters = extra_float_digits"_s);
         m_plan.connection().driverJar = u"postgresql-42.7.8.jar"_s;
-        VERIFY_CHECK(u"driver"_s, Passed, QString());
+        VERIFY_CHECK(u"driver"_s, Skipped, u"was not run"_s); // That jar does not exist.
         m_pgBouncer.reset();
         usePgBouncer("ignore_startup_parameters = extra_float_digits");
-        VERIFY_CHECK(u"driver"_s, Passed, QString());
+        VERIFY_CHECK(u"driver"_s, Skipped, u"was not run"_s);
         m_plan.databases.users.schema = u"public"_s;
         VERIFY_CHECK(u"driver"_s, Failed, u"currentSchema"_s);
     }

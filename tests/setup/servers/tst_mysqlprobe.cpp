@@ -117,12 +117,12 @@ private slots:
     {
         const auto emptyDatabasesAgain = qScopeGuard([this] { QVERIFY(dropDatabases()); });
         QVERIFY_OK(createMissingTables(probeInput(), test::standInTableScripts()));
-        m_plan.connection().driverJar.clear();
-        QCOMPARE(reportForCheck(runProbe(), u"driver"_s).status, ProbeStatus::Skipped);
-        m_plan.connection().driverJar = u"mysql-connector-java-5.1.49.jar"_s;
+        m_plan.connection().driverJar = u"mysql-connector-java-5.1.49.jar"_s; // It does not exist.
         const QList<ProbeReport> reports = runProbe();
+        QVERIFY(
+            reportForCheck(reports, u"driver"_s).summary.startsWith(u"The driver was not run"_s));
         QCOMPARE(checksWithStatus(reports, ProbeStatus::Passed).join(u' '),
-                 u"server sign-in databases rights encoding settings connections driver"_s);
+                 u"server sign-in databases rights encoding settings connections"_s);
         const ProbeReport server = reportForCheck(reports, u"server"_s);
         QCOMPARE(factsAndDetailsToJson(server).value(u"product"_s).toString(), u"MariaDB"_s);
         QVERIFY(factsAndDetailsToJson(server).value(u"offersTls"_s).toBool());
@@ -167,7 +167,7 @@ private slots:
             << u"most"_s << failedStatus << u"rights"_s << u"on regdb"_s;
         QTest::newRow("a user who needs TLS")
             << createUserStatements(u"safe"_s, u"ALL PRIVILEGES ON *.*"_s, u"REQUIRE SSL"_s)
-            << u"safe"_s << failedStatus << u"sign-in"_s << u"only over an encrypted connection"_s;
+            << u"safe"_s << failedStatus << u"tls"_s << u"only over an encrypted connection"_s;
         QTest::newRow("an account that is locked")
             << createUserStatements(u"locked"_s, {}, u"ACCOUNT LOCK"_s) << u"locked"_s
             << failedStatus << u"sign-in"_s << u"The user locked is locked"_s;

@@ -127,7 +127,7 @@ private slots:
         QVERIFY_OK(createMissingTables(probeInput(), test::standInTableScripts()));
         const QList<ProbeReport> reports = runProbe();
         QVERIFY2(checksWithStatus(reports, ProbeStatus::Passed).join(u' ') ==
-                     u"server tls sign-in databases rights encoding settings connections driver"_s,
+                     u"server tls sign-in databases rights encoding settings connections"_s,
                  qPrintable(test::formatReports(reports)));
         QVERIFY(test::printedFacts(reports, u"tls"_s)[u"used"_s].toBool());
         QVERIFY(!test::printedFacts(reports, u"sign-in"_s)[u"version"_s].toString().isEmpty());
@@ -333,14 +333,15 @@ private slots:
         QVERIFY_ERROR(createMissingDatabases(probeInput()), words);
     }
 
+    /// None of these jars exists, so a driver that is not known to fail is skipped.
     void driver_too_old_for_the_password_method_is_reported_data()
     {
         QTest::addColumn<QString>("jar");
         QTest::addColumn<ProbeStatus>("status");
-        QTest::newRow("42.2") << u"postgresql-42.2.29.jar"_s << ProbeStatus::Passed;
+        QTest::newRow("42.2") << u"postgresql-42.2.29.jar"_s << ProbeStatus::Skipped;
         QTest::newRow("42.2 for Java 7") << u"postgresql-42.2.29.jre7.jar"_s << ProbeStatus::Failed;
         QTest::newRow("9.4") << u"postgresql-9.4.1212.jar"_s << ProbeStatus::Failed;
-        QTest::newRow("none chosen") << QString() << ProbeStatus::Warned;
+        QTest::newRow("none chosen") << QString() << ProbeStatus::Skipped;
     }
     void driver_too_old_for_the_password_method_is_reported()
     {
@@ -349,7 +350,7 @@ private slots:
         QTEST(reportForCheck(runProbe(), u"driver"_s).status, "status");
     }
 
-    void old_driver_passes_with_an_md5_password()
+    void old_driver_is_not_refused_with_an_md5_password()
     {
         QVERIFY(!m_server
                      .run(QStringList{u"SET password_encryption = 'md5'"_s} +
@@ -359,7 +360,7 @@ private slots:
         m_plan.connection().driverJar = u"postgresql-9.4.1212.jar"_s;
         const QList<ProbeReport> reports = runProbe();
         QCOMPARE(reportForCheck(reports, u"sign-in"_s).status, ProbeStatus::Passed);
-        QCOMPARE(reportForCheck(reports, u"driver"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportForCheck(reports, u"driver"_s).status, ProbeStatus::Skipped);
     }
 
     void driver_jar_for_the_nodes_is_tested()
@@ -399,7 +400,7 @@ private slots:
         server.port = m_server.port();
         const QList<ProbeReport> reportsWithoutJar = runProbe();
         QCOMPARE(reportForCheck(reportsWithoutJar, u"server"_s).status, ProbeStatus::Passed);
-        QCOMPARE(reportForCheck(reportsWithoutJar, u"driver"_s).status, ProbeStatus::Warned);
+        QCOMPARE(reportForCheck(reportsWithoutJar, u"sign-in"_s).status, ProbeStatus::Skipped);
         server.url = u"jdbc:postgresql://127.0.0.1:%1/postgres"_s.arg(m_server.port());
         server.driverClass = u"org.postgresql.Driver"_s;
         server.driverJar = u"/usr/share/java/postgresql.jar"_s;
@@ -407,11 +408,11 @@ private slots:
         m_plan.databases = {};
         m_plan.databases.users.user = u"das"_s;
         const QList<ProbeReport> reportsWithJar = runProbe();
-        QVERIFY2(checksWithStatus(reportsWithJar, ProbeStatus::Passed).size() == 2,
+        QVERIFY2(checksWithStatus(reportsWithJar, ProbeStatus::Passed).size() == 3,
                  qPrintable(test::formatReports(reportsWithJar)));
         m_secrets.insert(kDatabasePasswordName, u"wrong"_s);
         const QList<ProbeReport> wrongPasswordReports = runProbe();
-        QVERIFY2(reportForCheck(wrongPasswordReports, u"driver"_s)
+        QVERIFY2(reportForCheck(wrongPasswordReports, u"sign-in"_s)
                      .summary.contains(u"cannot connect to postgres as das"_s),
                  qPrintable(test::formatReports(wrongPasswordReports)));
         QVERIFY(!test::formatReports(wrongPasswordReports).contains(u"wrong\""_s));
@@ -437,7 +438,7 @@ private slots:
         QCOMPARE(untested.rows.first().description(),
                  u"The connection and its password were not tested."_s);
         const QString card = boxIdForPlanKey(reportsWithoutJar.first().where, m_plan);
-        QCOMPARE(untested.drawing.elements[card].mark, StatusMark::Warning);
+        QCOMPARE(untested.drawing.elements[card].mark, StatusMark::Unknown);
 
         server.url = u"jdbc:postgresql://127.0.0.1:%1/{database}"_s.arg(m_server.port());
         server.driverClass = u"org.postgresql.Driver"_s;

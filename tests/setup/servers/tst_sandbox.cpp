@@ -211,12 +211,13 @@ private slots:
     {
         const QString pack = m_parentFolder.filePath(u"pack.zip"_s);
         QVERIFY(test::makePackZip(pack, {u"--scripts"_s, u"--server"_s}));
-        // This Java stops MariaDB, and then fails with a stack trace.
+        // As a server, this Java stops MariaDB, and then fails with a stack trace.
         const QString folder = m_parentFolder.filePath(u"failing"_s);
         const QString javaHome = m_parentFolder.filePath(u"jdk"_s);
         QVERIFY(QDir().mkpath(javaHome + u"/bin"_s));
         const QString script = uR"(#!/bin/sh
 [ "$1" != -version ] || { echo 'openjdk version "1.8.0_402"' >&2 && exit; }
+case $* in *DasSetupJdbc*) exit 1 ;; esac
 pid_file=$(find '%1' -path '*/mariadb/*.pid')
 read -r pid <"$pid_file" && kill -s KILL "$pid"
 mkdir -p repository/logs

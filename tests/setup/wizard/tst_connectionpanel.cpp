@@ -381,6 +381,29 @@ private slots:
         QCOMPARE(fixture.status(), u"Copied: max_connections = 2200"_s);
     }
 
+    void one_button_sets_the_driver_and_the_parameters_for_encryption()
+    {
+        ConnectionPanelFixture fixture(
+            u"databases"_s,
+            {fakeMysqlTest(
+                {{CheckId::Server, Passed, u"MySQL 8.4.2 on 192.0.2.53:3306"_s},
+                 {CheckId::Tls,
+                  Failed,
+                  u"das can sign in only over an encrypted connection"_s,
+                  u"To encrypt the connection, the nodes need "
+                  "mysql-connector-j-8.0.33.jar and the URL parameters characterEncoding="
+                  "UTF-8&sslMode=REQUIRED&fallbackToSystemKeyStore=false"_s,
+                  {.fix = SuggestedFix::EncryptWithNewDriver}}})});
+        fixture.runConnectionTest();
+        fixture.driver.saveScreenshot(u"databases-require-tls"_s);
+        fixture.driver.click(u"connectionFixButton"_s);
+        const DatabaseConnection &connection = fixture.driver.session().plan().connection();
+        QCOMPARE(connection.driverJar, u"mysql-connector-j-8.0.33.jar"_s);
+        QCOMPARE(connection.driverClass, u"com.mysql.cj.jdbc.Driver"_s);
+        QCOMPARE(connection.urlOptions,
+                 u"characterEncoding=UTF-8&sslMode=REQUIRED&fallbackToSystemKeyStore=false"_s);
+    }
+
     void failed_connection_test_counts_as_an_error_until_its_settings_change()
     {
         ConnectionPanelFixture fixture(

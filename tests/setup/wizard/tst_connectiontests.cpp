@@ -244,6 +244,38 @@ private slots:
         QCOMPARE(fixture.tests().counts({u"databases"_s}).runningCount, 1);
     }
 
+    void test_whose_sign_in_was_skipped_has_not_passed()
+    {
+        ConnectionTestsFixture fixture;
+        fixture.signInStatus = ProbeStatus::Skipped;
+        fixture.runTests();
+        QCOMPARE(fixture.counts({u"databases"_s}).untestedOrFailedCount, 1);
+    }
+
+    void new_driver_keeps_a_refusal_and_repeats_any_other_test()
+    {
+        ConnectionTestsFixture fixture;
+        const auto chooseDriver = [&fixture](const QString &jar) {
+            fixture.session.update(
+                u"driver"_s, [&jar](ClusterPlan &plan) { plan.connection().driverJar = jar; });
+            QSignalSpy refreshes(&fixture.tests(), &ConnectionTests::changed);
+            QVERIFY(refreshes.wait());
+        };
+        fixture.pauseFakeTestsAfterChecks(2);
+        fixture.runTests({u"databases"_s});
+        fixture.signInStatus = ProbeStatus::Failed;
+        chooseDriver(u"/jars/mysql-connector-java-5.1.48.jar"_s);
+        QTRY_COMPARE(fixture.counts().runningCount, 1);
+        fixture.resultSemaphore->release(2);
+        QTRY_COMPARE(fixture.counts().runningCount, 0);
+
+        chooseDriver(u"/jars/mysql-connector-j-8.4.0.jar"_s);
+        emit fixture.session.issuesChanged();
+        QCoreApplication::processEvents();
+        QCOMPARE(fixture.counts().runningCount, 0);
+        QCOMPARE(fixture.counts().failedCount, 1);
+    }
+
     void renewing_discards_what_a_running_test_has_found()
     {
         ConnectionTestsFixture fixture;

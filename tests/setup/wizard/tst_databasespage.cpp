@@ -559,13 +559,17 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
     QTRY_COMPARE(countIssues(fixture.page->pageIssues()).errors, 1);
     QTRY_COMPARE(columnTexts(fixture, Column::StateColumn).first(), u"Not tested"_s);
 
-    // Choosing another JDBC driver makes the failed connection test outdated, so its error
-    // disappears. The page must still count as incomplete until a new test passes.
+    // Another JDBC driver does not change what the test has found about the server.
     fixture.dialogs.path = u"/srv/mysql-connector-java-5.1.49-bin.jar"_s;
     fixture.click("advancedButton");
     fixture.click("mysqlDriverJarButton");
+    QVERIFY(!tests.counts().isStale);
+
+    // Another port makes the failed test outdated, so its error disappears. The page must still
+    // count as incomplete until a new test passes.
+    fixture.session.update(u"port"_s, [](ClusterPlan &plan) { ++plan.connection().port; });
     QVERIFY(tests.counts().isStale);
-    QCOMPARE(fixture.page->status().state, StepState::NotVisited);
+    QTRY_COMPARE(fixture.page->status().state, StepState::NotVisited);
 }
 
 void TestDatabasesPage::connection_without_a_host_is_incomplete()

@@ -47,6 +47,21 @@ QList<CheckRow> unencryptedConnectionRows(const QList<ConnectionTest> &tests)
     return rows;
 }
 
+/// Returns a row for the first driver that a test could not run. Such a check counts as skipped if
+/// only its jar is missing, so it has no row among the problems.
+QList<CheckRow> untestedDriverRows(const QList<ConnectionTest> &tests)
+{
+    for (const ConnectionTest &test : tests) {
+        for (const ProbeReport &report : test.reports) {
+            if (report.check == CheckId::Driver && report.status == ProbeStatus::Skipped &&
+                !report.hint.isEmpty())
+                return {{u"driverNotRun"_s, CheckRow::State::NotChecked, report.summary,
+                         withFullStop(report.hint)}};
+        }
+    }
+    return {};
+}
+
 /// Returns the servers of the test `probe` for which `matches` returns true, as a short list.
 QString serverListText(const QList<ConnectionTest> &tests, const QString &probe,
                        const std::function<bool(const ConnectionTest &)> &matches)
@@ -93,6 +108,13 @@ CheckRow problemRow(const ProbeReport &problem)
         row.detail = Text::tr("Set max_connections to %1 on %2.")
                          .arg(QString::number(counts->advised), problem.target);
     }
+    // The button sets the parameters, whose list is too long for a line of the panel.
+    if (problem.facts.fix == SuggestedFix::Encrypt)
+        row.detail = Text::tr("To encrypt the connection, the nodes need other URL parameters.");
+    if (problem.facts.fix == SuggestedFix::EncryptWithNewDriver)
+        row.detail =
+            Text::tr("To encrypt the connection, the nodes need %1 and other URL parameters.")
+                .arg(kConnectorJ8Jar.name);
     return row;
 }
 
@@ -114,7 +136,7 @@ QList<CheckRow> progressRows(const QList<ConnectionTest> &tests)
         addRow(u"Unfinished"_s, CheckRow::State::NotChecked, Text::tr("%1: not tested"),
                isTestUnfinished);
     }
-    return rows + unencryptedConnectionRows(tests);
+    return rows + untestedDriverRows(tests) + unencryptedConnectionRows(tests);
 }
 
 } // namespace das

@@ -93,6 +93,9 @@ ConnectionTests::ConnectionTests(PlanSession &session)
         emit changed();
     };
     connect(&m_testListRebuildTimer, &QTimer::timeout, this, refreshTestList);
+    connect(&m_testListRebuildTimer, &QTimer::timeout, this, &ConnectionTests::testChangedDrivers);
+    connect(&session, &PlanSession::issuesChanged, this, &ConnectionTests::testChangedDrivers,
+            Qt::QueuedConnection);
     connect(&session, &PlanSession::planChanged, &m_testListRebuildTimer,
             qOverload<>(&QTimer::start));
     connect(&session, &PlanSession::planReplaced, this, &ConnectionTests::discardAllRuns);
@@ -251,13 +254,32 @@ void ConnectionTests::testEnteredPassword(const QString &passwordName)
         emit changed();
 }
 
-/// Returns whether a check that signs in has failed with the current settings. On Oracle and SQL
-/// Server, only the check of the JDBC driver signs in.
+/// Tests the databases again if only the drivers have changed, for example after a download.
+void ConnectionTests::testChangedDrivers()
+{
+    const QString name = kDatabaseProbeName;
+    const auto run = m_latestRunByTestKind.find(name);
+    if (!m_areTestsAutomatic || run == m_latestRunByTestKind.end() ||
+        run->second.drivers == driverChoice() || areResultsStale(name) || wasPasswordRefused(name))
+        return;
+    invalidateTestCache();
+    renew({name});
+}
+
+QStringList ConnectionTests::driverChoice() const
+{
+    const ProbeInput withDrivers = withNodeDrivers(input(), m_session.packs());
+    QStringList choice;
+    for (const DatabaseConnection &connection : withDrivers.plan.connections)
+        choice << connection.driverClass << withDrivers.driversByType.value(connection.type->name);
+    return choice;
+}
+
+/// Returns whether the sign-in has failed with the current settings.
 bool ConnectionTests::wasPasswordRefused(const QString &probeName) const
 {
     return std::ranges::any_of(reports({probeName}), [](const ProbeReport &report) {
-        return report.status == ProbeStatus::Failed &&
-               (report.check == CheckId::SignIn || report.check == CheckId::Driver);
+        return report.status == ProbeStatus::Failed && report.check == CheckId::SignIn;
     });
 }
 
@@ -347,6 +369,8 @@ void ConnectionTests::startTestsOfKind(const QString &probeName)
     run.cancel();
     run = {};
     run.scope = probeScope(probeName, input());
+    if (probeName == kDatabaseProbeName)
+        run.drivers = driverChoice();
     run.tests = cachedTestsByKind().value(probeName);
     for (ConnectionTest &test : run.tests)
         test.state = ConnectionTestState::Running;

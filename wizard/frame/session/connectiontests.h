@@ -101,8 +101,8 @@ public:
     /// Discards the results of the tests named in `probeNames`, and starts them again even if they
     /// are running. Call this after changing a server, for example after creating its databases.
     void renew(const QStringList &probeNames);
-    /// Turns off startMissing(), repeat() and the test of an entered password, so that no server is
-    /// contacted without a request.
+    /// Turns off startMissing(), repeat() and the tests of an entered password or a new driver, so
+    /// that no server is contacted without a request.
     void disableAutomaticTests() { m_areTestsAutomatic = false; }
     /// Stops the tests immediately and keeps the results received so far.
     void stop(const QStringList &probeNames = {});
@@ -116,6 +116,7 @@ private:
     /// The state and results of one kind of connection test, such as the test of all HBase servers.
     struct ConnectionTestRun {
         ProbeScope scope;
+        QStringList drivers; ///< The driverChoice() with which the databases were tested.
         QList<ConnectionTest> tests;
         std::vector<std::unique_ptr<QFutureWatcher<ProbeReport>>> watchers;
         QDateTime endedAt;
@@ -125,6 +126,9 @@ private:
     };
 
     void testEnteredPassword(const QString &passwordName);
+    void testChangedDrivers();
+    /// Returns the driver classes of the plan, and the paths of the jars that the nodes will load.
+    QStringList driverChoice() const;
     bool wasPasswordRefused(const QString &probeName) const;
     void reportIssuesToSession();
     void invalidateTestCache();

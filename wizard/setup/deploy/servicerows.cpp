@@ -64,6 +64,8 @@ CheckRow rowForObservation(const ReadinessRow &service, const QString &name)
     switch (service.observation) {
     case Ready:
     case ReadyWithWarnings:
+        if (service.isDriverUntested)
+            return {{}, State::NotChecked, accepted, Text::tr("The nodes' driver was not run.")};
         if (service.subject == ReadinessRow::Subject::Databases)
             return {{}, State::Passed, accepted, Text::tr("All databases exist.")};
         return {{},

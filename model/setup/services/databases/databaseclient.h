@@ -36,6 +36,8 @@ struct DatabaseClient {
     /// Returns whether the server is a primary, and not read-only. Fails if the connection or the
     /// sign-in fails. This pointer is null if the driver takes no list of hosts.
     ProbeResult<bool> (*isPrimary)(ProbeRun &run, const ProbeInput &input) = nullptr;
+    /// Returns true if the test would not send the password to this host. It does not sign in.
+    bool (*withholdsPassword)(ProbeRun &run, const ProbeInput &host) = nullptr;
 };
 
 DatabaseClient mySqlClient();

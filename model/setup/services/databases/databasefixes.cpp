@@ -1,10 +1,12 @@
 #include "setup/services/databases/databasefixes.h"
 
+#include "base/pack/jardownloads.h"
 #include "base/plan/databases.h"
 #include "base/plan/databaseurls.h"
+#include "base/plan/urloptions.h"
 #include "base/support/text.h"
-#include "setup/rules/ruletools.h"
 #include "setup/services/hostaddress.h"
+#include "setup/services/mysql/mysqltls.h"
 
 #include <algorithm>
 
@@ -20,30 +22,41 @@ bool connectsToHostAndPort(const DatabaseConnection &connection, const QString &
                                });
 }
 
-QString withPreparedStatementsDisabled(const QString &urlOptions)
+/// Applies `change` to the parameters of every JDBC URL of the plan that connects to the server
+/// `target` ("host:port").
+void changeUrlOptions(ClusterPlan &plan, const QString &target,
+                      const std::function<QString(const QString &)> &change)
 {
-    return withUrlOption(urlOptions, u"prepareThreshold=0"_s);
-}
-
-/// Adds prepareThreshold=0, which turns off PostgreSQL's server-side prepared statements, to every
-/// JDBC URL of the plan that connects to the server `target` ("host:port").
-void turnOffPreparedStatements(ClusterPlan &plan, const QString &target)
-{
-    const auto disablePreparedStatementsInUrl = [&target](QString &url) {
+    const auto changeUrl = [&](QString &url) {
         if (!url.isEmpty() && connectsToHostAndPort(connectionForUrl(url, {}), target))
-            url = url.section(u'?', 0, 0) + u'?' +
-                  withPreparedStatementsDisabled(url.section(u'?', 1));
+            url = url.section(u'?', 0, 0) + u'?' + change(url.section(u'?', 1));
     };
     for (DatabaseConnection &connection : plan.connections) {
         if (connection.url.isEmpty() && connectsToHostAndPort(connection, target))
-            connection.urlOptions = withPreparedStatementsDisabled(connection.urlOptions);
-        disablePreparedStatementsInUrl(connection.url);
+            connection.urlOptions = change(connection.urlOptions);
+        changeUrl(connection.url);
     }
     for (const SharedDatabase &database : sharedDatabases())
-        disablePreparedStatementsInUrl((plan.databases.*database.member).url);
-    disablePreparedStatementsInUrl(plan.databases.local.url);
+        changeUrl((plan.databases.*database.member).url);
+    changeUrl(plan.databases.local.url);
     for (NodePlan &node : plan.nodes)
-        disablePreparedStatementsInUrl(node.databaseUrl);
+        changeUrl(node.databaseUrl);
+}
+
+void turnOffPreparedStatements(ClusterPlan &plan, const QString &target)
+{
+    changeUrlOptions(plan, target, [](const QString &options) {
+        return withUrlOption(options, u"prepareThreshold=0"_s);
+    });
+}
+
+void encryptMySqlConnections(ClusterPlan &plan, const QString &target, bool needsDriver)
+{
+    changeUrlOptions(plan, target, [needsDriver](const QString &options) {
+        return withWorkingEncryption(options, needsDriver);
+    });
+    if (needsDriver)
+        chooseConnectorJ8(plan);
 }
 
 } // namespace
@@ -55,6 +68,11 @@ Fix fixSuggestedByDatabaseTest(SuggestedFix fix, const QString &target)
     if (fix == SuggestedFix::PrepareThreshold)
         return {Text::tr("Add prepareThreshold=0"),
                 [target](ClusterPlan &plan) { turnOffPreparedStatements(plan, target); }};
+    if (fix == SuggestedFix::Encrypt || fix == SuggestedFix::EncryptWithNewDriver)
+        return {Text::tr("Encrypt the connection"), [target, fix](ClusterPlan &plan) {
+                    encryptMySqlConnections(plan, target,
+                                            fix == SuggestedFix::EncryptWithNewDriver);
+                }};
     return {};
 }
 

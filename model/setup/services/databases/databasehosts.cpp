@@ -12,7 +12,11 @@ QList<ProbeInput> splitInputByServer(const ProbeInput &input)
     for (const auto &[plan, secrets] : databaseServers(input.plan, input.secrets)) {
         if (!unsupportedJdbcScheme(plan, plan.connection()).isEmpty())
             continue;
-        servers.append({plan, input.profile, secrets});
+        servers.append({.plan = plan,
+                        .profile = input.profile,
+                        .secrets = secrets,
+                        .nodeFilePaths = input.nodeFilePaths,
+                        .isQuickTest = input.isQuickTest});
         DatabaseConnection &connection = servers.last().plan.connection();
         const QStringList drivers = input.driversByType.value(connection.type->name);
         if (drivers.isEmpty() ||

@@ -37,18 +37,22 @@ void testThroughJdbcOnly(ProbeRun &run, const ProbeInput &input)
                                         Text::tr("Requires the server"));
     run.report(CheckId::Server, ProbeStatus::Passed,
                Text::tr("%1 accepts connections").arg(databaseHostAndPort(server)));
+    const DriverTest driver = testNodeDrivers(input, [&run](const ProbeInput &withDriver) {
+        return testWithJdbcDriver(run, withDriver);
+    });
+    const auto replyKind = driver.reply ? driver.reply->kind : JdbcReply::Kind::OtherFailure;
+    if (replyKind == JdbcReply::Kind::PasswordRefused)
+        return run.failAndSkipRemaining(
+            CheckId::SignIn, {driver.result.summary, Text::tr("Check the user and the password")},
+            Text::tr("Requires the sign-in"));
+    if (replyKind == JdbcReply::Kind::Connected)
+        run.report(CheckId::SignIn, ProbeStatus::Passed, Text::tr("The driver has signed in"));
+    else
+        run.report(CheckId::SignIn, ProbeStatus::Skipped, Text::tr("Requires the driver"));
     run.report(CheckId::Databases, ProbeStatus::Skipped,
                Text::tr("DAS Setup does not check the tables and privileges on %1")
                    .arg(server.type->title));
-    const CheckResult untested{
-        ProbeStatus::Warned, Text::tr("User and databases were not tested"),
-        hasJdbcHelper()
-            ? Text::tr("Install Java on this computer, and choose the JDBC driver in the plan")
-            : Text::tr("Install a JDK, and build DAS Setup again. This build lacks the program "
-                       "that runs JDBC drivers")};
-    reportResult(run, CheckId::Driver, judgeNodeDrivers(input, [&](const ProbeInput &withDriver) {
-                     return testWithJdbcDriver(run, withDriver).value_or(untested);
-                 }));
+    reportResult(run, CheckId::Driver, driver.result);
 }
 
 /// Tests the host at `index` of a failover list. That it is down or read-only is no failure while
@@ -133,7 +137,8 @@ DatabaseClient databaseClientFor(const DatabaseType &type)
         return mySqlClient();
     if (type.name == "postgresql"_L1)
         return postgresClient();
-    return {{CheckId::Server, CheckId::Databases, CheckId::Driver}, testThroughJdbcOnly};
+    return {{CheckId::Server, CheckId::SignIn, CheckId::Databases, CheckId::Driver},
+            testThroughJdbcOnly};
 }
 
 Probe databaseProbe()

@@ -48,7 +48,8 @@ ProbeResult<CertificateRequirements> certificateRequirements(const TlsMode &tlsM
             Text::tr(
                 "Copy the certificate of the server's authority (CA) to this computer as a PEM "
                 "or JKS file, and set the environment variable %1 to its path")
-                .arg(QLatin1StringView(kDatabaseCaVariable))});
+                .arg(QLatin1StringView(kDatabaseCaVariable)),
+            ProbeError::Kind::PasswordWithheld});
     return CertificateRequirements{certificates, tlsMode.checksHostName};
 }
 
@@ -111,7 +112,8 @@ ProbeResult<QByteArray> startDatabaseTls(const ProbeRun &run, ProbeSocket &socke
         Text::tr("Make sure that this is your server, and that the plan has the host name of its "
                  "certificate. For a private authority (CA), set the environment variable %1 to a "
                  "PEM or JKS file with its root certificate")
-            .arg(QLatin1StringView(kDatabaseCaVariable))});
+            .arg(QLatin1StringView(kDatabaseCaVariable)),
+        ProbeError::Kind::PasswordWithheld});
 }
 
 void reportUnencryptedConnection(ProbeRun &run, const QString &reason, const QVariantMap &details)
@@ -131,7 +133,8 @@ void reportEncryptedConnection(ProbeRun &run, const TlsMode &tlsMode, const QStr
             CheckId::Tls,
             {ProbeStatus::Passed,
              Text::tr("Encrypted with %1; this computer has verified the certificate").arg(version),
-             Text::tr("The nodes must trust the certificate too, which was not tested"),
+             Text::tr("The nodes must trust the certificate too. Only the check of the driver "
+                      "tests that"),
              details,
              {.isEncrypted = true}});
     else

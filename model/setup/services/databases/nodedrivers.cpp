@@ -1,7 +1,6 @@
 #include "setup/services/databases/nodedrivers.h"
 
 #include "base/pack/drivers.h"
-#include "base/support/text.h"
 #include "setup/change/baseline.h"
 
 #include <QFileInfo>
@@ -33,36 +32,54 @@ ProbeInput withNodeDrivers(ProbeInput input, const PackInspectionResults &packs)
         for (const NodeDriver &driver : driversOfNodes(input.plan, type, packs))
             input.driversByType[type.name].append(pathForTest(driver));
     }
+    for (const NodePlan &node : std::as_const(input.plan.nodes)) {
+        const PackInspectionResult *files = jarSourceOf(input.plan, node, packs);
+        input.nodeFilePaths.append(files == nullptr ? QString() : files->path);
+    }
+    input.nodeFilePaths.removeDuplicates();
     return input;
 }
 
-CheckResult judgeNodeDrivers(const ProbeInput &server,
-                             const std::function<CheckResult(const ProbeInput &)> &check)
+QStringList nodeDriverPaths(const ProbeInput &server)
+{
+    const DatabaseConnection &connection = server.plan.connection();
+    return server.driversByType.value(connection.type->name, {connection.driverJar});
+}
+
+void tieToDrivers(ProbeFacts &facts, const ProbeInput &server)
+{
+    facts.judgedDrivers.emplace();
+    for (const QString &path : nodeDriverPaths(server)) {
+        if (!path.isEmpty())
+            facts.judgedDrivers->append(path.section(u'/', -1));
+    }
+    facts.judgedDriverClass = server.plan.connection().driverClass;
+}
+
+DriverTest testNodeDrivers(const ProbeInput &server,
+                           const std::function<DriverTest(const ProbeInput &)> &test)
 {
     static const QList<ProbeStatus> bestToWorst{ProbeStatus::Passed, ProbeStatus::Skipped,
                                                 ProbeStatus::Warned, ProbeStatus::Failed};
-    const DatabaseConnection &connection = server.plan.connection();
-    std::optional<CheckResult> worst;
-    QStringList names;
-    for (const QString &path :
-         server.driversByType.value(connection.type->name, {connection.driverJar})) {
+    const auto rank = [](const DriverTest &done) {
+        return bestToWorst.indexOf(done.result.status);
+    };
+    std::optional<DriverTest> worst;
+    bool wereAllRun = true;
+    for (const QString &path : nodeDriverPaths(server)) {
         ProbeInput input = server;
         input.plan.connection().driverJar = path;
+        const DriverTest done = test(input);
+        wereAllRun = wereAllRun && done.result.facts.wasDriverRun;
+        if (!worst || rank(done) > rank(*worst))
+            worst = done;
         // After a failure, another sign-in could get the database user locked.
-        CheckResult result = worst && worst->status == ProbeStatus::Failed ? *worst : check(input);
-        if (!path.isEmpty())
-            names.append(path.section(u'/', -1));
-        else if (result.status == ProbeStatus::Passed)
-            result = {ProbeStatus::Skipped,
-                      Text::tr("A node has no driver yet, or its jars are not on this computer"),
-                      {},
-                      result.details,
-                      result.facts};
-        if (!worst || bestToWorst.indexOf(result.status) > bestToWorst.indexOf(worst->status))
-            worst = result;
+        if (done.result.status == ProbeStatus::Failed)
+            break;
     }
-    CheckResult result = worst.value_or(CheckResult());
-    result.facts.judgedDrivers = names;
+    DriverTest result = worst.value_or(DriverTest());
+    result.result.facts.wasDriverRun = wereAllRun;
+    tieToDrivers(result.result.facts, server);
     return result;
 }
 

@@ -1,37 +1,42 @@
 #pragma once
 
 /// \file
-/// Tests database connections with the nodes' JDBC driver, by running DasSetupJdbc.java. The
-/// connection tests for PostgreSQL, SQL Server and Oracle run it on this computer, and the host
-/// check runs it on the nodes.
+/// Runs the nodes' JDBC driver on this computer as a node does: with the node's URLs, keystore and
+/// truststore. The connection tests of all types of database report the result as "Driver".
 
 #include "setup/services/databases/databasecheck.h"
+#include "setup/services/jdbc/jdbchelper.h"
 
 #include <optional>
 
 namespace das {
 
-/// Returns false if DasSetupJdbc.class is missing, as it is after a build without a JDK.
-bool hasJdbcHelper();
+/// What the native part of a connection test has learned about the server.
+struct DriverTestOptions {
+    QStringList missingDatabases = {};
+    /// A database that the driver opens if the server has none of the plan. It may be empty.
+    QString standardDatabase = {};
+    TlsMode tlsMode = {};
+    /// A query whose second column is the TLS version of the session. It may be empty.
+    QString tlsQuery = {};
+    /// If it is not 0, the driver connects to this port on 127.0.0.1, which the caller forwards.
+    int relayPort = 0;
+};
 
-/// Tests the database connections to one server with the same JDBC driver that the nodes will use.
-/// Returns std::nullopt if there is nothing to test, or if Java, the driver jar or
-/// DasSetupJdbc.class is missing.
+struct DriverTest {
+    /// It is never Passed unless the driver has connected. Otherwise it says why not, and what to
+    /// do.
+    CheckResult result;
+    /// The reply behind `result`, if the driver was run and has replied.
+    std::optional<JdbcReply> reply = {};
+};
+
+/// Opens the datasources of `server`, a result of splitInputByServer(), with the jar of its
+/// connection. The driver gets the passwords through a pipe. Call this function only after the
+/// native test, if the database type has one, has sent the password itself.
 ///
-/// If `relayPort` is not 0, the driver connects to that port on 127.0.0.1. The caller must forward
-/// the port to the database server.
-std::optional<CheckResult> testWithJdbcDriver(const ProbeRun &run, const ProbeInput &input,
-                                              const QStringList &databasesToSkip = {},
-                                              int relayPort = 0);
-
-/// Returns the standard input with which `node.sh signin` signs in to one database server. That
-/// server is a result of splitInputByServer(). `driver` is the path of a jar on this computer, or
-/// with `isOnNode` in the node's installation folder. The returned text contains the password.
-/// Returns an empty array if the password, the jar or DasSetupJdbc.class is not at hand.
-QByteArray nodeSignInInput(const ProbeInput &server, const QString &driver, bool isOnNode);
-
-/// Returns the result of `node.sh signin` with this `output`. Its status is Skipped if the node
-/// could not run the driver, and Warned if a failure may have a cause that a deployment removes.
-CheckResult nodeSignInResult(const ProbeInput &server, const QByteArray &output);
+/// The function blocks for the time budget of `run`, plus some seconds for the start of Java.
+DriverTest testWithJdbcDriver(const ProbeRun &run, const ProbeInput &server,
+                              const DriverTestOptions &options = {});
 
 } // namespace das

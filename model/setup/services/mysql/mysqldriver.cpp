@@ -1,148 +1,121 @@
-#include "base/pack/jars.h"
-#include "base/support/text.h"
-#include "setup/rules/ruletools.h"
-#include "setup/services/mysql/mysqlserver.h"
+#include "setup/services/mysql/mysqldriver.h"
 
-#include <algorithm>
+#include "base/pack/jars.h"
+#include "base/plan/urloptions.h"
+#include "base/support/text.h"
+#include "setup/services/mysql/mysqltls.h"
 
 namespace das {
 
 namespace {
 
-const QLatin1StringView kConnectorJ8DriverClassName{"com.mysql.cj.jdbc.Driver"};
-
-CheckResult checkMariaDbDriver(const JarInfo &jar, const QString &urlOptions)
+/// Returns the failure for a driver that cannot connect to any MySQL 8. The rule also covers the
+/// jars that must not run on this computer, such as those in a copy of a node.
+std::optional<CheckResult> findDriverTooOld(const JarInfo &jar, const MySqlServer &server)
 {
-    if (isUnsupportedMariaDbDriver(jar.version))
-        return {ProbeStatus::Failed, Text::tr("%1 is not supported").arg(jar.name()),
-                Text::tr("Use MySQL Connector/J 5.1.49, which also supports MariaDB")};
-    if (const QStringList missingUrlParameters = missingMariaDbOptions(jar.version, urlOptions);
-        !missingUrlParameters.isEmpty())
-        return {ProbeStatus::Failed, Text::tr("MariaDB Connector/J requires URL parameters"),
-                Text::tr("Add %1 to the JDBC URL, or use MySQL Connector/J 5.1.49")
-                    .arg(missingUrlParameters.join(u'&'))};
-    return {ProbeStatus::Passed, Text::tr("MariaDB Connector/J works")};
+    const QVersionNumber oldestWorking(5, 1, 46);
+    if (!server.version.isMySqlAtLeast(8, 0) || !jar.isConnectorJBefore8() ||
+        jar.version >= oldestWorking)
+        return std::nullopt;
+    return CheckResult{ProbeStatus::Failed,
+                       Text::tr("%1 is too old for %2").arg(jar.name(), server.version.text()),
+                       Text::tr("Use Connector/J %1 or newer").arg(oldestWorking.toString())};
 }
 
-/// Checks that the plan names a JDBC driver class that matches the driver jar. Returns a result
-/// with an empty summary if the class matches.
-CheckResult checkDriverClass(const JarInfo &jar, const QString &driverClass)
+/// Returns a warning if the driver may reject the time zone of the database host in another season
+/// (facts: databases, time zone).
+std::optional<CheckResult> findTimeZoneRisk(const JarInfo &jar, const QString &urlOptions,
+                                            const MySqlServer &server)
 {
-    if (driverClass.isEmpty())
-        return {ProbeStatus::Failed, Text::tr("The plan has no driver class"),
-                Text::tr("Use com.mysql.jdbc.Driver, or %1 from Connector/J 8 on")
-                    .arg(kConnectorJ8DriverClassName)};
-    const bool isMariaDb = jar.kind == JarKind::MariaDbDriver;
-    if ((jar.isConnectorJBefore8() && driverClass == kConnectorJ8DriverClassName) ||
-        (isMariaDb && driverClass.startsWith("com.mysql."_L1)))
-        return {ProbeStatus::Failed,
-                Text::tr("%1 does not contain the class %2").arg(jar.name(), driverClass),
-                Text::tr("Use %1").arg(isMariaDb ? u"org.mariadb.jdbc.Driver"_s
-                                                 : u"com.mysql.jdbc.Driver"_s)};
-    return {};
+    if (!jar.isConnectorJ8OrLater() || jar.version >= QVersionNumber(8, 0, 23) ||
+        !urlOption(urlOptions, u"serverTimezone"_s).isEmpty() ||
+        server.variables.value(u"time_zone"_s) != "SYSTEM"_L1 ||
+        server.variables.value(u"system_time_zone"_s) == "UTC"_L1)
+        return std::nullopt;
+    return CheckResult{
+        ProbeStatus::Warned,
+        Text::tr("%1 rejects some time zones of the database host, such as daylight saving time")
+            .arg(jar.name()),
+        Text::tr("Use Connector/J 8.0.23 or newer, or add that host's time zone to the JDBC URL, "
+                 "as in serverTimezone=Europe/Berlin")};
 }
 
-/// Returns the oldest Connector/J version that works with the server, or a null version if any
-/// version works. Old drivers are incompatible with MySQL 8 and with servers that need TLS 1.2.
-QVersionNumber minimumDriverVersion(const ProbeInput &input, const MySqlServer &server)
+/// Returns a warning if the driver signs in only while MySQL has the password cached, and so fails
+/// after the next restart of MySQL (facts: databases, encryption).
+std::optional<CheckResult> findPublicKeyRisk(const QString &urlOptions, const MySqlServer &server,
+                                             bool isEncrypted)
 {
-    const QVersionNumber serverVersion = server.version.versionSeenByDriver();
-    const bool urlEnablesTls12 =
-        urlOption(input.plan.connection().urlOptions, u"enabledTLSProtocols"_s)
-            .contains("TLSv1.2"_L1);
-    if (serverVersion >= QVersionNumber(8, 0))
-        return server.version.isMariaDb && !server.isEncrypted ? QVersionNumber()
-                                                               : QVersionNumber(5, 1, 46);
-    if (!server.isEncrypted)
-        return {};
-    if (urlEnablesTls12)
-        return {5, 1, 46};
-    const bool isMySql56WithPatch46OrLater =
-        serverVersion >= QVersionNumber(5, 6, 46) && serverVersion < QVersionNumber(5, 7);
-    return isMySql56WithPatch46OrLater || serverVersion >= QVersionNumber(5, 7, 28)
-               ? QVersionNumber(5, 1, 49)
-               : QVersionNumber(8, 0);
+    const bool needsPublicKey = server.authPlugin == "caching_sha2_password"_L1 ||
+                                server.authPlugin == "sha256_password"_L1;
+    if (isEncrypted || !needsPublicKey ||
+        urlOption(urlOptions, u"allowPublicKeyRetrieval"_s).toLower() == "true"_L1)
+        return std::nullopt;
+    return CheckResult{
+        ProbeStatus::Warned,
+        Text::tr("The driver rejects %1 without encryption until another client has signed in")
+            .arg(server.authPlugin),
+        Text::tr("Add allowPublicKeyRetrieval=true to the JDBC URL")};
 }
 
-/// Returns whether the MySQL server offers the obsolete TLS versions 1.0 or 1.1. Java disables them
-/// from Java 8 update 291 on.
-bool offersLegacyTls(const MySqlServer &server)
+/// Returns the failure for a driver that connects, but gives the server a name for which analytics
+/// has no settings (facts: databases, mariadb driver).
+std::optional<CheckResult> findUnknownProductName(const JarInfo &jar, const JdbcReply &reply)
 {
-    const QStringList versions = server.variables.value(u"tls_version"_s).split(u',');
-    return versions.first().isEmpty() || std::ranges::any_of(versions, [](const QString &version) {
-               return version == "TLSv1"_L1 || version == "TLSv1.0"_L1 || version == "TLSv1.1"_L1;
-           });
+    if (reply.kind != JdbcReply::Kind::Connected || reply.product == "MySQL"_L1)
+        return std::nullopt;
+    return CheckResult{
+        ProbeStatus::Failed,
+        Text::tr("%1 does not report the database as MySQL, so analytics will not recognize it")
+            .arg(jar.name()),
+        Text::tr("Add useMysqlMetadata=true to the JDBC URL, or use MySQL Connector/J")};
 }
 
-CheckResult driverTooOldResult(const MySqlServer &server, const JarInfo &jar,
-                               const QVersionNumber &minimumVersion)
+/// Returns true if `reply` is what happens when a server refuses the node's key, or when driver and
+/// server share no TLS version. The class 08 of SQL states stands for a broken connection.
+bool isBrokenHandshake(const JdbcReply &reply, const MySqlServer &server)
 {
-    QString hint = Text::tr("Use Connector/J %1 or newer").arg(minimumVersion.toString());
-    if (server.isEncrypted && !server.version.isMySqlAtLeast(8, 0))
-        hint = Text::tr("Add useSSL=false to the JDBC URL, or use Connector/J %1 or newer")
-                   .arg(minimumVersion.toString());
-    if (jar.version.isNull())
-        return {ProbeStatus::Warned,
-                Text::tr("Not every Connector/J can connect to %1").arg(server.version.text()),
-                hint};
-    const bool driverNeedsOldJava =
-        server.isEncrypted && !server.version.isMySqlAtLeast(8, 0) && offersLegacyTls(server);
-    return {
-        driverNeedsOldJava ? ProbeStatus::Warned : ProbeStatus::Failed,
-        driverNeedsOldJava
-            ? Text::tr("%1 supports no TLS version that Java accepts since 8u291").arg(jar.name())
-            : Text::tr("%1 is too old for %2").arg(jar.name(), server.version.text()),
-        hint};
-}
-
-/// Returns true if allowPublicKeyRetrieval=true must be added to the JDBC URL.
-///
-/// The driver needs this parameter for SHA-256 authentication without TLS. A sign-in may succeed
-/// without it while MySQL has the password cached, and then fail after MySQL restarts.
-bool needsPublicKeyRetrieval(const ProbeInput &input, const MySqlServer &server)
-{
-    return !server.isEncrypted &&
-           (server.authPlugin == "caching_sha2_password"_L1 ||
-            server.authPlugin == "sha256_password"_L1) &&
-           urlOption(input.plan.connection().urlOptions, u"allowPublicKeyRetrieval"_s).toLower() !=
-               "true"_L1;
-}
-
-CheckResult checkDriverCompatibility(const ProbeInput &input, const MySqlServer &server,
-                                     const JarInfo &jar)
-{
-    const DatabaseConnection &mysql = input.plan.connection();
-    if (CheckResult driverClassResult = checkDriverClass(jar, mysql.driverClass);
-        !driverClassResult.summary.isEmpty())
-        return driverClassResult;
-    if (mysql.driverClass.contains("mariadb"_L1, Qt::CaseInsensitive))
-        return checkMariaDbDriver(jar, mysql.urlOptions);
-    const QVersionNumber minimumVersion = minimumDriverVersion(input, server);
-    const bool isDriverVersionUnknown =
-        jar.version.isNull() && mysql.driverClass != kConnectorJ8DriverClassName;
-    if (!minimumVersion.isNull() &&
-        (isDriverVersionUnknown || (!jar.version.isNull() && jar.version < minimumVersion)))
-        return driverTooOldResult(server, jar, minimumVersion);
-    if (needsPublicKeyRetrieval(input, server))
-        return {
-            ProbeStatus::Warned,
-            Text::tr("The driver rejects %1 without encryption until another client has signed in")
-                .arg(server.authPlugin),
-            Text::tr("Add allowPublicKeyRetrieval=true to the JDBC URL")};
-    return {ProbeStatus::Passed,
-            Text::tr("%1 works with %2").arg(mysql.driverClass, server.version.text())};
+    return server.isEncrypted && reply.kind == JdbcReply::Kind::OtherFailure &&
+           reply.sqlState.startsWith("08"_L1);
 }
 
 } // namespace
 
-CheckResult checkJdbcDriver(const ProbeInput &input, const MySqlServer &server)
+DriverTest testMySqlDriver(const ProbeRun &run, const ProbeInput &input, const MySqlServer &server)
 {
-    const JarInfo jar = identifyJar(input.plan.connection().driverJar);
-    CheckResult compatibilityResult = checkDriverCompatibility(input, server, jar);
-    compatibilityResult.details = {{u"driverClass"_s, input.plan.connection().driverClass},
-                                   {u"driverJar"_s, jar.name()},
-                                   {u"driverVersion"_s, jar.version.toString()}};
-    return compatibilityResult;
+    const DatabaseConnection &mysql = input.plan.connection();
+    const JarInfo jar = identifyJar(mysql.driverJar);
+    if (const std::optional<CheckResult> failure = findDriverTooOld(jar, server))
+        return {*failure};
+
+    DriverTestOptions options{.standardDatabase = u"information_schema"_s,
+                              .tlsMode = mySqlTlsModeOfServer(input),
+                              .tlsQuery = server.tellsTlsVersion ? kTlsVersionQuery : QString()};
+    for (const PlannedDatasource &datasource : plannedDatasources(input)) {
+        if (server.findSchemaName(datasource.database).isEmpty())
+            options.missingDatabases.append(datasource.database);
+    }
+    DriverTest test = testWithJdbcDriver(run, input, options);
+    CheckResult &result = test.result;
+    if (const auto failure = test.reply ? findUnknownProductName(jar, *test.reply) : std::nullopt)
+        return {*failure, test.reply};
+    if (result.status == ProbeStatus::Passed && server.tellsTlsVersion)
+        result.facts.isEncrypted = !test.reply->tlsVersion.isEmpty();
+
+    std::optional<CheckResult> risk = findTimeZoneRisk(jar, mysql.urlOptions, server);
+    if (result.status == ProbeStatus::Failed) {
+        constexpr QLatin1StringView kInvalidAttributeState{"01S00"};
+        if (test.reply && isBrokenHandshake(*test.reply, server))
+            offerWorkingEncryption(result, input);
+        else if (risk && test.reply && test.reply->sqlState == kInvalidAttributeState)
+            result.hint = risk->hint;
+        return test;
+    }
+    if (!risk)
+        risk = findPublicKeyRisk(mysql.urlOptions, server,
+                                 result.facts.isEncrypted.value_or(server.isEncrypted));
+    if (risk)
+        result = {risk->status, risk->summary, risk->hint, result.details, result.facts};
+    return test;
 }
 
 } // namespace das

@@ -1,11 +1,12 @@
+#include "base/pack/jars.h"
 #include "base/support/text.h"
 #include "setup/services/databases/administrator.h"
 #include "setup/services/databases/databaseclient.h"
 #include "setup/services/databases/databasetls.h"
 #include "setup/services/databases/nodedrivers.h"
 #include "setup/services/mysql/mysqlcreation.h"
+#include "setup/services/mysql/mysqldriver.h"
 #include "setup/services/mysql/mysqlreader.h"
-#include "setup/services/mysql/mysqlserver.h"
 #include "setup/services/mysql/mysqlsignin.h"
 #include "setup/services/mysql/mysqlwrites.h"
 
@@ -26,82 +27,97 @@ void reportGreeting(ProbeRun &run, const DatabaseConnection &mysql, const MySqlG
           .version = run.redacted(greeting.versionText)}});
 }
 
-void reportTlsNotOffered(ProbeRun &run, const TlsMode &tlsMode)
-{
-    const QVariantMap details{{u"offered"_s, false}};
-    const QString hint = Text::tr("Turn on TLS on the server, or add useSSL=false to the JDBC URL");
-    if (tlsMode.isSetInUrl && tlsMode.policy == TlsMode::Policy::EncryptIfOffered)
-        run.report(CheckId::Tls,
-                   {ProbeStatus::Warned,
-                    Text::tr("The connection is not encrypted: the server does not support it"),
-                    hint,
-                    details,
-                    {.isEncrypted = false}});
-    else
-        reportUnencryptedConnection(run, {}, details);
-}
-
 /// Returns whether an error code comes from the client library rather than from the server.
 bool isClientLibraryError(unsigned code)
 {
     return (code >= 2000 && code < 3000) || code >= 5000;
 }
 
-void reportTlsOffered(ProbeRun &run, const TlsMode &tlsMode, bool driverUsesTls,
-                      const MySqlSession &session)
+/// Reports that the nodes cannot encrypt as they must, with the fix for that.
+void reportUnusableEncryption(ProbeRun &run, const ProbeInput &input, CheckResult failure)
 {
-    if (driverUsesTls && isClientLibraryError(session.errorCode()))
-        return run.report(CheckId::Tls, ProbeStatus::Skipped,
-                          Text::tr("The connection ended before this check"));
-    // After a rejected sign-in, the MySQL client library no longer knows which TLS version was
-    // used. In that case, report just "TLS" without a version number.
-    const QString version = session.tlsVersion().isEmpty() ? u"TLS"_s : session.tlsVersion();
-    const QVariantMap details{{u"offered"_s, true},
-                              {u"version"_s, session.tlsVersion()},
-                              {u"cipher"_s, session.tlsCipher()}};
-    if (!driverUsesTls)
-        reportUnencryptedConnection(
-            run,
+    offerWorkingEncryption(failure, input);
+    // No other driver would help a URL that turns encryption off.
+    if (mySqlTlsModeOfServer(input).policy != TlsMode::Policy::NeverEncrypt)
+        tieToDrivers(failure.facts, input);
+    run.report(CheckId::Tls, failure);
+    run.skipRemainingChecks(Text::tr("Requires the encryption"));
+}
+
+/// Reports whether the connections of the nodes are encrypted. `tlsVersion` is empty if they are
+/// not.
+void reportMySqlTls(ProbeRun &run, const ProbeInput &input, const MySqlGreeting &greeting,
+                    const QString &tlsVersion)
+{
+    const TlsMode tlsMode = mySqlTlsModeOfServer(input);
+    const QVariantMap details{{u"offered"_s, greeting.offersTls}, {u"version"_s, tlsVersion}};
+    if (!tlsVersion.isEmpty())
+        return reportEncryptedConnection(run, tlsMode, tlsVersion, details);
+    if (!greeting.offersTls && tlsMode.isSetInUrl &&
+        tlsMode.policy == TlsMode::Policy::EncryptIfOffered)
+        return run.report(
+            CheckId::Tls,
+            {ProbeStatus::Warned,
+             Text::tr("The connection is not encrypted: the server does not support it"),
+             Text::tr("Turn on TLS on the server, or add useSSL=false to the JDBC URL"),
+             details,
+             {.isEncrypted = false}});
+    QString reason;
+    if (greeting.offersTls)
+        reason =
             tlsMode.policy == TlsMode::Policy::NeverEncrypt
                 ? Text::tr("The URL parameters turn off encryption, which the server supports")
-                : Text::tr(
-                      "Connector/J 5.1 encrypts the connection only if the JDBC URL requires it"),
-            details);
-    else
-        reportEncryptedConnection(run, tlsMode, version, details);
+                : Text::tr("The driver encrypts the connection only if the JDBC URL requires it");
+    reportUnencryptedConnection(run, reason, details);
 }
 
-/// Returns whether the user can sign in if the connection is encrypted.
-bool canSignInWithTls(ProbeRun &run, MySqlCredentials credentials)
+/// Returns whether the sign-in of `session` has failed only because it was not encrypted.
+bool wasRefusedForLackOfTls(ProbeRun &run, const MySqlGreeting &greeting,
+                            MySqlCredentials credentials, const MySqlSession &session)
 {
-    credentials.useTls = true;
-    MySqlSession session(run);
-    return session.open(credentials);
+    constexpr unsigned kAccessDeniedError = 1045;
+    constexpr unsigned kTlsRequiredError = 3159;
+    if (!greeting.offersTls || std::exchange(credentials.useTls, true))
+        return false;
+    return session.errorCode() == kTlsRequiredError ||
+           (session.errorCode() == kAccessDeniedError && MySqlSession(run).open(credentials));
 }
 
-void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handshake,
+void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlGreeting &greeting,
                          const MySqlCredentials &credentials, const MySqlSession &session)
 {
     const unsigned code = session.errorCode();
-    ProbeError fault = describeLastMySqlError(session, input, run);
-    constexpr unsigned kTlsRequiredError = 3159;
-    if ((code == 1045 || code == kTlsRequiredError) && handshake.greeting.offersTls &&
-        !credentials.useTls && canSignInWithTls(run, credentials))
-        fault = {
-            Text::tr("%1 can sign in only over an encrypted connection").arg(credentials.user),
-            usesConnectorJ5(input.plan.connection())
-                ? Text::tr("Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with "
-                           "useSSL=true&verifyServerCertificate=false&enabledTLSProtocols=TLSv1.2")
-                : Text::tr("Remove useSSL=false from the JDBC URL")};
+    const ProbeError fault = describeLastMySqlError(session, input, run);
+    if (!session.isTimeUp() && code == MySqlSession::kTlsError)
+        return run.failAndSkipRemaining(CheckId::Tls, fault, Text::tr("Requires the encryption"),
+                                        {{u"offered"_s, true}});
+    if (wasRefusedForLackOfTls(run, greeting, credentials, session))
+        return reportUnusableEncryption(
+            run, input,
+            {ProbeStatus::Failed,
+             Text::tr("%1 can sign in only over an encrypted connection").arg(credentials.user)});
+    if (credentials.useTls && isClientLibraryError(code))
+        run.report(CheckId::Tls, ProbeStatus::Skipped,
+                   Text::tr("The connection ended before this check"));
+    else // After a refused sign-in, the client library no longer knows the TLS version.
+        reportMySqlTls(run, input, greeting, credentials.useTls ? u"TLS"_s : QString());
     run.failAndSkipRemaining(CheckId::SignIn, fault, Text::tr("Requires the sign-in"),
                              {{u"errorCode"_s, int(code)}, {u"user"_s, credentials.user}});
 }
 
-/// Signs in and reports whether the connection is encrypted. On failure, reports the error and
-/// returns false.
+/// Signs `session` in. On failure, reports all remaining checks and returns false.
 bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handshake,
             MySqlSession &session)
 {
+    for (const QString &path : nodeDriverPaths(input)) {
+        if (const JarInfo jar = identifyJar(path); wouldIgnoreSslMode(jar, input)) {
+            reportUnusableEncryption(
+                run, input,
+                {ProbeStatus::Failed,
+                 Text::tr("%1 ignores the URL parameter sslMode").arg(jar.name())});
+            return false;
+        }
+    }
     const ProbeResult<MySqlCredentials> credentials = prepareMySqlSignIn(run, input, handshake);
     if (!credentials) {
         run.failAndSkipRemaining(
@@ -109,20 +125,39 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handsh
             {{u"offered"_s, handshake.greeting.offersTls}, {u"used"_s, false}});
         return false;
     }
+    if (session.open(*credentials))
+        return true;
+    reportSignInFailure(run, input, handshake.greeting, *credentials, session);
+    return false;
+}
+
+/// Reports the encryption and the sign-in as the nodes' `driver` has found them, or else as
+/// `session` has. Returns false, after reporting all remaining checks, if one of them has failed.
+bool reportConnection(ProbeRun &run, const ProbeInput &input, const MySqlGreeting &greeting,
+                      const MySqlSession &session, const DriverTest &driver)
+{
+    const std::optional<bool> &doesDriverEncrypt = driver.result.facts.isEncrypted;
     const TlsMode tlsMode = mySqlTlsModeOfServer(input);
-    if (!handshake.greeting.offersTls)
-        reportTlsNotOffered(run, tlsMode);
-    const bool isSignedIn = session.open(*credentials);
-    if (!isSignedIn && !session.isTimeUp() && session.errorCode() == MySqlSession::kTlsError) {
-        run.failAndSkipRemaining(CheckId::Tls, describeLastMySqlError(session, input, run),
-                                 Text::tr("Requires the encryption"), {{u"offered"_s, true}});
+    if (!doesDriverEncrypt.value_or(true) && !session.tlsVersion().isEmpty() &&
+        tlsMode.isSetInUrl) {
+        reportUnusableEncryption(
+            run, input,
+            {.status = ProbeStatus::Failed,
+             .summary = Text::tr("The driver does not encrypt a connection, although the URL "
+                                 "parameters ask for that"),
+             .facts = {.isEncrypted = false}});
         return false;
     }
-    if (handshake.greeting.offersTls)
-        reportTlsOffered(run, tlsMode, credentials->useTls, session);
-    if (!isSignedIn)
-        reportSignInFailure(run, input, handshake, *credentials, session);
-    return isSignedIn;
+    reportMySqlTls(run, input, greeting,
+                   doesDriverEncrypt ? run.redacted(driver.reply->tlsVersion)
+                                     : session.tlsVersion());
+    // The driver also signs in as the users of single databases, whom the session has not tried.
+    if (!driver.reply || driver.reply->kind != JdbcReply::Kind::PasswordRefused)
+        return true;
+    run.failAndSkipRemaining(CheckId::SignIn,
+                             {driver.result.summary, Text::tr("Check the user and the password")},
+                             Text::tr("Requires the sign-in"));
+    return false;
 }
 
 void runServerChecks(ProbeRun &run, const ProbeInput &input, const MySqlServer &server)
@@ -138,10 +173,6 @@ void runServerChecks(ProbeRun &run, const ProbeInput &input, const MySqlServer &
     reportResult(run, CheckId::CharacterSets, checkCharacterSets(input, server));
     reportResult(run, CheckId::Settings, checkServerSettings(input, server));
     reportResult(run, CheckId::Connections, checkConnectionLimits(input, server));
-    reportResult(run, CheckId::Driver,
-                 judgeNodeDrivers(input, [&server](const ProbeInput &withDriver) {
-                     return checkJdbcDriver(withDriver, server);
-                 }));
 }
 
 void testMySql(ProbeRun &run, const ProbeInput &input)
@@ -155,15 +186,27 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
     if (!signIn(run, input, *handshake, session))
         return;
     std::optional<MySqlServer> server = readMySqlServer(session, input, run, handshake->greeting);
-    if (!server)
+    if (!server) {
+        reportMySqlTls(run, input, handshake->greeting, session.tlsVersion());
         return run.failAndSkipRemaining(
             CheckId::SignIn, describeLastMySqlError(session, input, run),
             Text::tr("Requires the sign-in"), {{u"errorCode"_s, int(session.errorCode())}});
+    }
+    DriverTest driver{{ProbeStatus::Skipped, {}}};
+    if (!input.isQuickTest) {
+        // The write comes first, because the driver may use up the time of the session.
+        server->testWriteResult = performTestWrite(session, input, run, *server);
+        driver = testNodeDrivers(input, [&](const ProbeInput &withDriver) {
+            return testMySqlDriver(run, withDriver, *server);
+        });
+    }
+    if (!reportConnection(run, input, handshake->greeting, session, driver))
+        return;
     run.report(CheckId::SignIn, ProbeStatus::Passed,
                Text::tr("Signed in as %1").arg(server->account), {},
                {{u"account"_s, server->account}});
-    server->testWriteResult = performTestWrite(session, input, run, *server);
     runServerChecks(run, input, *server);
+    reportResult(run, CheckId::Driver, driver.result);
 }
 
 ProbeResult<bool> isMySqlPrimary(ProbeRun &run, const ProbeInput &input)
@@ -177,11 +220,28 @@ ProbeResult<bool> isMySqlPrimary(ProbeRun &run, const ProbeInput &input)
     return !server.isVariableOn(u"read_only"_s) && !server.isVariableOn(u"innodb_read_only"_s);
 }
 
+bool withholdsMySqlPassword(ProbeRun &run, const ProbeInput &input)
+{
+    const TlsMode tlsMode = mySqlTlsModeOfServer(input);
+    if (tlsMode.policy != TlsMode::Policy::AlwaysEncrypt && !tlsMode.checksCertificate)
+        return false;
+    const auto credentials = performMySqlHandshake(run, input.plan.connection())
+                                 .and_then([&](const MySqlHandshake &handshake) {
+                                     return prepareMySqlSignIn(run, input, handshake);
+                                 });
+    return !credentials && credentials.error().kind == ProbeError::Kind::PasswordWithheld;
+}
+
 } // namespace
 
 DatabaseClient mySqlClient()
 {
-    return {{}, testMySql, createMySqlDatabases, createMySqlTables, isMySqlPrimary};
+    return {{},
+            testMySql,
+            createMySqlDatabases,
+            createMySqlTables,
+            isMySqlPrimary,
+            withholdsMySqlPassword};
 }
 
 } // namespace das

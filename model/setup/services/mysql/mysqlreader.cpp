@@ -229,6 +229,8 @@ std::optional<MySqlServer> readMySqlServer(MySqlSession &session, const ProbeInp
         !readColumns(session, input, server, TableCreationMethod::Manual, u"^(IP_)?LOCATION$"_s,
                      server.placeColumns))
         return {};
+    const std::optional<QList<QStringList>> tlsRows = session.query(kTlsVersionQuery);
+    server.tellsTlsVersion = tlsRows && tlsRows->value(0).value(1) == session.tlsVersion();
     readAdministratorRow(session, input, server);
     readAuthPlugin(session, run, server);
     return server;

@@ -40,6 +40,9 @@ using MySqlColumnsByTable = QMap<QString, QList<MySqlColumn>>;
 inline constexpr QLatin1StringView kInvisiblePrimaryKeySql{
     "my_row_id BIGINT UNSIGNED NOT NULL AUTO_INCREMENT INVISIBLE PRIMARY KEY"};
 
+/// Returns a row whose second column is the TLS version of the session, or is empty without TLS.
+inline const QString kTlsVersionQuery = u"SHOW SESSION STATUS LIKE 'Ssl_version'"_s;
+
 /// The result of testing whether the MySQL server accepts writes. The test write is always rolled
 /// back. A default-constructed value means that no write was attempted.
 struct MySqlTestWriteResult {
@@ -55,6 +58,8 @@ struct MySqlServer {
     QString authPlugin;
     /// True if the connection of the test uses TLS.
     bool isEncrypted = false;
+    /// True if kTlsVersionQuery describes the client's connection. Behind a proxy, it may not.
+    bool tellsTlsVersion = false;
     /// The result of CURRENT_USER(), such as "das@10.%".
     QString account;
     /// The result of SHOW GLOBAL VARIABLES, keyed by lower-case variable name.
@@ -140,7 +145,5 @@ CheckResult checkServerSettings(const ProbeInput &input, const MySqlServer &serv
 /// Checks that the server allows as many connections as the connection pools of all nodes may open
 /// (facts: databases, connections).
 CheckResult checkConnectionLimits(const ProbeInput &input, const MySqlServer &server);
-/// Checks that the JDBC driver of the plan works with the server (facts: databases, drivers).
-CheckResult checkJdbcDriver(const ProbeInput &input, const MySqlServer &server);
 
 } // namespace das

@@ -67,7 +67,8 @@ const QList<KnownDatabaseError<unsigned>> &knownMySqlErrors()
          QT_TRANSLATE_NOOP("das", "Unlock it with ALTER USER ... ACCOUNT UNLOCK. Response: %3")},
         {{3159},
          QT_TRANSLATE_NOOP("das", "%2 accepts only encrypted connections"),
-         QT_TRANSLATE_NOOP("das", "Remove useSSL=false from the JDBC URL")},
+         QT_TRANSLATE_NOOP("das", "Test the connection on the Databases page, or run `das-setup "
+                                  "test`. The test offers a driver and URL parameters that work")},
         {{2058, 2059},
          QT_TRANSLATE_NOOP("das", "%1 uses a sign-in method that is not available here: %3"),
          QT_TRANSLATE_NOOP(
@@ -182,7 +183,8 @@ ProbeResult<MySqlCredentials> prepareMySqlSignIn(ProbeRun &run, const ProbeInput
             return credentials;
         return tl::unexpected(ProbeError{
             Text::tr("The URL parameters require encryption, which the server does not support"),
-            Text::tr("Turn on TLS on the server, or add useSSL=false to the JDBC URL")});
+            Text::tr("Turn on TLS on the server, or remove these parameters from the JDBC URL"),
+            ProbeError::Kind::PasswordWithheld});
     }
     credentials.useTls =
         isTlsRequired || tlsMode.checksCertificate || usesTls(mysql, handshake.greeting);

@@ -1,10 +1,14 @@
 #include "setup/services/mysql/mysqltls.h"
 
 #include "base/pack/jars.h"
-#include "setup/rules/ruletools.h"
+#include "base/plan/urloptions.h"
+#include "base/support/text.h"
 #include "setup/services/databases/databasetls.h"
+#include "setup/services/databases/nodedrivers.h"
 
 #include <QUrl>
+
+#include <algorithm>
 
 namespace das {
 
@@ -92,6 +96,54 @@ bool usesTls(const DatabaseConnection &mysql, const MySqlGreeting &greeting)
     return serverVersion >= QVersionNumber(5, 7, 6) ||
            (serverVersion >= QVersionNumber(5, 6, 26) && serverVersion < QVersionNumber(5, 7)) ||
            (serverVersion >= QVersionNumber(5, 5, 45) && serverVersion < QVersionNumber(5, 6));
+}
+
+bool wouldIgnoreSslMode(const JarInfo &driver, const ProbeInput &server)
+{
+    const auto asksForEncryption = [](const PlannedDatasource &datasource) {
+        const QString sslMode = urlOption(datasource.url.section(u'?', 1), u"sslMode"_s);
+        return !sslMode.isEmpty() && sslMode.compare("DISABLED"_L1, Qt::CaseInsensitive) != 0;
+    };
+    return driver.ignoresSslMode() &&
+           std::ranges::any_of(plannedDatasources(server), asksForEncryption);
+}
+
+QString withWorkingEncryption(QString urlOptions, bool replacesDriver)
+{
+    const TlsMode mode = mySqlTlsMode(urlOptions, replacesDriver);
+    for (const QString &name : {u"useSSL"_s, u"requireSSL"_s, u"verifyServerCertificate"_s,
+                                u"enabledTLSProtocols"_s, u"allowPublicKeyRetrieval"_s})
+        urlOptions = withoutUrlOption(urlOptions, name);
+    QString sslMode = u"sslMode=REQUIRED"_s;
+    if (mode.checksCertificate)
+        sslMode = mode.checksHostName ? u"sslMode=VERIFY_IDENTITY"_s : u"sslMode=VERIFY_CA"_s;
+    return withUrlOption(withUrlOption(urlOptions, sslMode), kNoClientCertificate);
+}
+
+void offerWorkingEncryption(CheckResult &failure, const ProbeInput &server)
+{
+    const DatabaseConnection &mysql = server.plan.connection();
+    const bool needsDriver = std::ranges::any_of(nodeDriverPaths(server), [](const QString &path) {
+        const JarInfo jar = identifyJar(path);
+        return jar.kind != JarKind::ConnectorJ || jar.version < QVersionNumber(8, 0, 22);
+    });
+    const bool needsParameters =
+        std::ranges::any_of(plannedDatasources(server), [](const PlannedDatasource &datasource) {
+            const QString options = datasource.url.section(u'?', 1);
+            return !options.split(u'&').contains(kNoClientCertificate) ||
+                   mySqlTlsMode(options, false).policy != TlsMode::Policy::AlwaysEncrypt;
+        });
+    if (!needsDriver && !needsParameters)
+        return;
+    const QString parameters = withWorkingEncryption(mysql.urlOptions, needsDriver);
+    failure.hint =
+        needsDriver
+            ? Text::tr("To encrypt the connection, the nodes need %1 and the URL parameters %2")
+                  .arg(kConnectorJ8Jar.name, parameters)
+            : Text::tr("To encrypt the connection, the nodes need the URL parameters %1")
+                  .arg(parameters);
+    failure.facts.fix = needsDriver ? SuggestedFix::EncryptWithNewDriver : SuggestedFix::Encrypt;
+    failure.details.insert(u"urlOptions"_s, parameters);
 }
 
 } // namespace das

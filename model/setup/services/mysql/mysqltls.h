@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/pack/jars.h"
 #include "base/plan/clusterplan.h"
 #include "setup/services/databases/databasecheck.h"
 #include "setup/services/mysql/mysqlgreeting.h"
@@ -22,5 +23,18 @@ bool usesConnectorJ5(const DatabaseConnection &mysql);
 /// TLS whenever the server offers it. Connector/J 5.1 does so only with MySQL 5.5.45+, 5.6.26+ and
 /// 5.7.6+.
 bool usesTls(const DatabaseConnection &mysql, const MySqlGreeting &greeting);
+
+/// Returns true if a JDBC URL of `server` asks for encryption with sslMode, which `driver` ignores.
+bool wouldIgnoreSslMode(const JarInfo &driver, const ProbeInput &server);
+
+/// Returns `urlOptions` with the TLS parameters with which a node can encrypt its connections, in
+/// place of the former ones (facts: databases, client certificate). A certificate that had to be
+/// verified still has to be; with `replacesDriver`, by the rules of Connector/J 5.1. The parameters
+/// need Connector/J 8.0.22 or later.
+QString withWorkingEncryption(QString urlOptions, bool replacesDriver);
+
+/// Adds to `failure` the advice and the fix that set such a driver and such parameters. Does
+/// nothing if `server` has both already.
+void offerWorkingEncryption(CheckResult &failure, const ProbeInput &server);
 
 } // namespace das

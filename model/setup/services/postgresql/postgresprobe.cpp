@@ -101,7 +101,7 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &han
     const DatabaseConnection &connection = input.plan.connection();
     const auto reply = runPostgresSessions(run, connection, handshake, signInAttempts.sessions);
     if (!reply) {
-        run.report(CheckId::SignIn, ProbeStatus::Warned,
+        run.report(CheckId::SignIn, ProbeStatus::Skipped,
                    Text::tr("User and databases were not tested"), reply.error().text());
         return false;
     }
@@ -175,56 +175,32 @@ QStringList queryAdministrator(ProbeRun &run, const ProbeInput &input,
     return {};
 }
 
-/// Returns a copy of `input` whose only datasource is in the database `name`.
-ProbeInput inputForSingleDatabase(ProbeInput input, const QString &name)
+DriverTest testPostgresDriver(ProbeRun &run, const ProbeInput &input,
+                              const PostgresHandshake &handshake, bool needsScram,
+                              const QStringList &missingDatabaseNames)
 {
-    input.plan.nodes.clear();
-    input.plan.databases = {};
-    input.plan.databases.users.name = name;
-    input.secrets = {{kDatabasePasswordName, mainDatabasePassword(input)}};
-    return input;
-}
-
-CheckResult testJdbcDriver(ProbeRun &run, const ProbeInput &input,
-                           const PostgresHandshake &handshake, bool needsScram,
-                           const QStringList &missingDatabaseNames)
-{
-    CheckResult result = checkJdbcDriver(input, needsScram);
-    if (result.status == ProbeStatus::Failed || input.isSpareHost) // The driver refuses a standby.
-        return result;
-    if (const std::optional<CheckResult> refusal =
-            findRefusedStartupParameter(run, input, handshake))
-        result = combineIssues({*refusal}, {}, {}, result.details);
-    if (result.status == ProbeStatus::Failed)
-        return result;
-    // The driver verifies the certificate itself. On this computer it would reject a correct one if
-    // it lacks the file that DAS Setup has used, or if it gets an IP address for the host name.
-    const TlsMode &tlsMode = handshake.tlsMode;
-    if (tlsMode.checksCertificate &&
-        (tlsMode.trustFile.isEmpty() || trustFileOnThisComputer(tlsMode) != tlsMode.trustFile ||
-         run.task().hosts.contains(input.plan.connection().host)))
-        return result;
+    if (const std::optional<CheckResult> failure = findDriverWithoutScram(input, needsScram))
+        return {*failure};
+    if (input.isSpareHost)
+        return {{ProbeStatus::Skipped, Text::tr("The driver connects only to the primary server")}};
+    const std::optional<CheckResult> refusal = findRefusedStartupParameter(run, input, handshake);
+    if (refusal && refusal->status == ProbeStatus::Failed)
+        return {*refusal};
     // On an unencrypted connection, a malicious server could obtain the password by requesting a
     // weaker authentication method. The JDBC driver therefore connects through a local proxy (the
     // relay) that blocks such requests.
     const std::unique_ptr<Relay> relay =
         handshake.tlsVersion.isEmpty() ? startPostgresRelay(handshake, input.plan.connection().port)
                                        : nullptr;
-    const int relayPort = relay ? relay->port() : 0;
-    std::optional<CheckResult> jdbcResult =
-        testWithJdbcDriver(run, input, missingDatabaseNames, relayPort);
-    if (!jdbcResult) {
-        // None of the planned databases exists yet, so test the JDBC driver on the default database
-        // (usually "postgres"). Only a failure is reported, because a success would not prove that
-        // the driver can connect to the planned databases.
-        jdbcResult = testWithJdbcDriver(run, inputForSingleDatabase(input, handshake.database), {},
-                                        relayPort);
-        if (jdbcResult && jdbcResult->status != ProbeStatus::Failed)
-            return result;
-    }
-    // A timeout of the JDBC test is ignored. The server responded to the earlier checks, so Java
-    // was probably just slow to start.
-    return jdbcResult && run.remainingMs() > 0 ? *jdbcResult : result;
+    DriverTest test = testWithJdbcDriver(run, input,
+                                         {.missingDatabases = missingDatabaseNames,
+                                          .standardDatabase = handshake.database,
+                                          .tlsMode = handshake.tlsMode,
+                                          .relayPort = relay ? relay->port() : 0});
+    // Whether the driver sends the refused parameter depends on its version.
+    if (refusal && test.result.status == ProbeStatus::Failed)
+        test.result.hint = refusal->hint;
+    return refusal && !test.reply ? DriverTest{*refusal} : test;
 }
 
 void testPostgres(ProbeRun &run, const ProbeInput &input)
@@ -242,27 +218,25 @@ void testPostgres(ProbeRun &run, const ProbeInput &input)
         mainUserHandshake ? *mainUserHandshake : mainUserHandshake.error().handshake;
     SignInAttempts signInAttempts =
         prepareSignInAttempts(run, input, mainUserHandshake, datasources, handshake);
-    QStringList missingDatabaseNames;
-    if (signIn(run, input, handshake, signInAttempts, server)) {
-        inspectDatasources(run, input, handshake, server);
-        const CheckResult databasesResult = checkDatabasesExist(input, server);
-        missingDatabaseNames =
-            databasesResult.facts.databases.value_or(DatabaseInventory()).missing;
-        reportResult(run, CheckId::Databases,
-                     withAdministrator(databasesResult, input,
-                                       queryAdministrator(run, input, handshake, server)));
-        reportResult(run, CheckId::DatabasePrivileges, checkPrivileges(server));
-        reportResult(run, CheckId::CharacterSets, checkCharacterSets(server));
-        testWritesAndPreparedStatements(run, input, handshake, server);
-        reportResult(run, CheckId::Settings, checkServerSettings(input, server));
-        reportResult(run, CheckId::Connections, checkConnectionLimits(input, server));
-    }
-    if (signInAttempts.failures.isEmpty())
-        reportResult(run, CheckId::Driver,
-                     judgeNodeDrivers(input, [&](const ProbeInput &withDriver) {
-                         return testJdbcDriver(run, withDriver, handshake,
-                                               signInAttempts.needsScram, missingDatabaseNames);
-                     }));
+    if (!signIn(run, input, handshake, signInAttempts, server))
+        return run.skipRemainingChecks(Text::tr("Requires the sign-in"));
+    inspectDatasources(run, input, handshake, server);
+    const CheckResult databasesResult = checkDatabasesExist(input, server);
+    reportResult(run, CheckId::Databases,
+                 withAdministrator(databasesResult, input,
+                                   queryAdministrator(run, input, handshake, server)));
+    reportResult(run, CheckId::DatabasePrivileges, checkPrivileges(server));
+    reportResult(run, CheckId::CharacterSets, checkCharacterSets(server));
+    testWritesAndPreparedStatements(run, input, handshake, server);
+    reportResult(run, CheckId::Settings, checkServerSettings(input, server));
+    reportResult(run, CheckId::Connections, checkConnectionLimits(input, server));
+    const auto testDriver = [&](const ProbeInput &withDriver) {
+        return testPostgresDriver(
+            run, withDriver, handshake, signInAttempts.needsScram,
+            databasesResult.facts.databases.value_or(DatabaseInventory()).missing);
+    };
+    if (signInAttempts.failures.isEmpty() && !input.isQuickTest)
+        reportResult(run, CheckId::Driver, testNodeDrivers(input, testDriver).result);
     run.skipRemainingChecks(Text::tr("Requires the sign-in"));
 }
 
@@ -287,11 +261,24 @@ ProbeResult<bool> isPostgresPrimary(ProbeRun &run, const ProbeInput &input)
     return result.rowsPerStatement.value(0).value(0).value(0) == "off"_L1;
 }
 
+bool withholdsPostgresPassword(ProbeRun &run, const ProbeInput &input)
+{
+    const DatabaseConnection &connection = input.plan.connection();
+    const PostgresHandshakeResult handshake =
+        performPostgresHandshake(run, connection, plannedDatasources(input), connection.user);
+    return !handshake && handshake.error().fault.kind == ProbeError::Kind::PasswordWithheld;
+}
+
 } // namespace
 
 DatabaseClient postgresClient()
 {
-    return {{}, testPostgres, createPostgresDatabases, createPostgresTables, isPostgresPrimary};
+    return {{},
+            testPostgres,
+            createPostgresDatabases,
+            createPostgresTables,
+            isPostgresPrimary,
+            withholdsPostgresPassword};
 }
 
 } // namespace das

@@ -265,28 +265,17 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const PostgresServer 
                 Text::tr("Set max_connections to %1 in postgresql.conf and restart the server")});
 }
 
-CheckResult checkJdbcDriver(const ProbeInput &input, bool needsScram)
+std::optional<CheckResult> findDriverWithoutScram(const ProbeInput &input, bool needsScram)
 {
-    const DatabaseConnection &server = input.plan.connection();
-    const JarInfo jar = identifyJar(server.driverJar);
-    const QVariantMap details{{u"driverClass"_s, server.driverClass},
-                              {u"driverJar"_s, jar.name()},
-                              {u"driverVersion"_s, jar.version.toString()}};
-    const QString fixHint = Text::tr(
-        "Use PostgreSQL JDBC 42.2.29 with Java 8 on the nodes. For Java 7, SET password_encryption "
-        "= 'md5', set the user's password again, and use md5 in pg_hba.conf");
-    if (!needsScram)
-        return {ProbeStatus::Passed, Text::tr("All drivers can sign in"), {}, details};
-    if (server.driverJar.isEmpty() || jar.version.isNull())
-        return {ProbeStatus::Warned,
-                Text::tr("The user has a SCRAM password, which not every driver supports"), fixHint,
-                details};
-    if (!supportsScram(jar))
-        return {ProbeStatus::Failed,
-                Text::tr("%1 does not support SCRAM passwords, which the user has").arg(jar.name()),
-                fixHint, details};
-    return {ProbeStatus::Passed, Text::tr("%1 supports the user's SCRAM password").arg(jar.name()),
-            Text::tr("It requires Java 8 on the nodes"), details};
+    const JarInfo jar = identifyJar(input.plan.connection().driverJar);
+    if (!needsScram || jar.version.isNull() || supportsScram(jar))
+        return std::nullopt;
+    return CheckResult{
+        ProbeStatus::Failed,
+        Text::tr("%1 does not support SCRAM passwords, which the user has").arg(jar.name()),
+        Text::tr("Use PostgreSQL JDBC 42.2.29 with Java 8 on the nodes. For Java 7, SET "
+                 "password_encryption "
+                 "= 'md5', set the user's password again, and use md5 in pg_hba.conf")};
 }
 
 } // namespace das

@@ -85,7 +85,7 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
 /// Checks that the connection limits of the server, the users and the databases are high enough for
 /// the connection pools of all nodes.
 CheckResult checkConnectionLimits(const ProbeInput &input, const PostgresServer &server);
-/// Checks that the JDBC driver of the plan supports SCRAM authentication if a user needs it.
-CheckResult checkJdbcDriver(const ProbeInput &input, bool needsScram);
+/// Returns the failure for a driver that is known to lack SCRAM authentication, if a user needs it.
+std::optional<CheckResult> findDriverWithoutScram(const ProbeInput &input, bool needsScram);
 
 } // namespace das

@@ -293,7 +293,8 @@ PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseCo
             {Text::tr("%1 requests the password of %2 unencrypted. It was not sent")
                  .arg(signInContext.target, user),
              Text::tr("Use scram-sha-256 or md5 instead of password in pg_hba.conf, "
-                      "or turn on ssl on the server")},
+                      "or turn on ssl on the server"),
+             ProbeError::Kind::PasswordWithheld},
             *handshake});
     return handshake;
 }
