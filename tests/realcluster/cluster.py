@@ -108,7 +108,7 @@ class Cluster:
         self.password = ''
         self.owner = SERVER_USER
         create_network(folder)
-        self.database = Database(folder, store.mysql)
+        self.database = self.create_database()
         self.plan = json.loads(self.das_setup('sample', '--product', 'wso2das-3.1.0', '--pattern', pattern))
         self.plan['source'] = str(pack)
         self.plan['connections']['main'].update(host=GATEWAY, driverJar=str(next(store.fetched_jars.glob('mysql-*'))))
@@ -120,6 +120,9 @@ class Cluster:
             node.update(database=f'das{name}', hostName=f'{name}.example.com', managementHostName=f'mgt.{name}.example.com')
         self.use_new_database_user('das', 'first & <password>')
         self._create_ssh_wrapper()
+
+    def create_database(self):
+        return Database(self.folder, self.store.mysql)
 
     def _create_ssh_wrapper(self):
         """Replaces the user's SSH configuration, whose path does not depend on the environment."""

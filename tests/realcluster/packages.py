@@ -55,6 +55,7 @@ class Store:
         self.folder = folder
         self.java = folder / 'java'
         self.mysql = folder / 'mysql-5.7.20'
+        self.mysql8 = folder / 'mysql-8.4'
         self.hadoop = folder / 'hadoop-2.7.2'
         self.fetched_jars = folder / 'das-setup/jars'
         self.artifacts = read_artifacts()
@@ -71,6 +72,12 @@ class Store:
         self._download_artifacts()
         self._download_hadoop()
         self._fetch_driver_and_svn_client(program)
+
+    def download_mysql8(self):
+        """Downloads a current MySQL and the driver that can encrypt its connections to it."""
+        self._install_conda_package(self.mysql8, 'mysql=8.4.2=h27aab58_0', 'fbb3b3b30c039a9f02bc6307e4c05a40fcaed18368ebfab7bbb48a9c007de419')
+        run_maven(HERE.parent / 'realservers/pom.xml', f'{COPY_PLUGIN}:copy', '-Dartifact=com.mysql:mysql-connector-j:8.0.33',
+                  f'-DoutputDirectory={self.folder}/connectorj-8')
 
     @staticmethod
     def _install_conda_package(folder, package, sha256):

@@ -12,6 +12,7 @@ from pathlib import Path
 from administrator import AdministratorPassword
 from availability import Availability
 from checks import Failure, report
+from encrypted import EncryptedPair
 from hosts import read_log
 from keys import SecuredPair
 from pack import PackBuilder
@@ -28,7 +29,7 @@ from zips import PairFromZips
 SCENARIOS = {'seven': SevenNodes, 'seven-one-folder': SevenNodesInOneFolder, 'keys': SecuredPair, 'rebuilt': RebuiltPair,
              'administrator': AdministratorPassword, 'availability': Availability, 'states-pair': PairStates, 'states-seven': SevenStates,
              'readme': ReadmePair, 'pair': DeployedPair, 'imported-pair': ImportedPair, 'first-hour': FirstHour, 'sandbox': Sandbox,
-             'zips': PairFromZips}
+             'zips': PairFromZips, 'encrypted': EncryptedPair}
 # The logs of MySQL and the publisher, of Hadoop, of the servers, and of Spark's executors.
 LOG_PATTERNS = ('*.log', 'node*/opt/*.log', 'node*/opt/**/logs/wso2carbon.log', 'node*/opt/**/work/app-*/*/std*',
                 'sandbox/servers/*.log', 'sandbox/node*/repository/logs/wso2carbon.log')
@@ -89,6 +90,8 @@ def main():
     arguments = parse_arguments()
     if not arguments.folder:
         Store(arguments.store).download(arguments.program)
+        if arguments.scenario == 'encrypted':
+            Store(arguments.store).download_mysql8()
         return max(run_in_namespaces(program, arguments) for program in (arguments.program, arguments.baseline) if program)
     os.umask(0o022)  # The user of the servers must be able to read the files of the hosts.
     try:

@@ -15,14 +15,14 @@ class Database:
     PORT = 3306
     MAX_CONNECTIONS = 1000
 
-    def __init__(self, folder, package):
+    def __init__(self, folder, package, *server_options):
         options = ('--no-defaults', '--user=root', f'--datadir={folder}/data', f'--lc-messages-dir={package}/share/mysql')
         socket = folder / 'socket'
         run(package / 'bin/mysqld', *options, '--initialize-insecure')
         self.client = (package / 'bin/mysql', '--no-defaults', '--user=root', f'--socket={socket}')
         self.log = folder / 'mysqld.log'
         self.command = (package / 'bin/mysqld', *options, f'--bind-address={GATEWAY}', f'--socket={socket}',
-                        '--innodb-flush-log-at-trx-commit=0', f'--max-connections={self.MAX_CONNECTIONS}')
+                        '--innodb-flush-log-at-trx-commit=0', f'--max-connections={self.MAX_CONNECTIONS}', *server_options)
         self.start()
 
     def start(self):
