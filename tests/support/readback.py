@@ -188,6 +188,8 @@ def read_folder(folder):
         for name in names:
             path = os.path.join(parent, name)
             reader = next(reader for end, reader in READERS if name.endswith(end))
+            if parent.endswith("das-setup/lib"):  # These are the parts of node.sh.
+                reader = read_lines
             try:
                 texts[os.path.relpath(path, folder)] = reader(path)
             except Exception as error: # The error appears in the output as a difference.

@@ -49,8 +49,10 @@ private:
     QByteArray m_storedPlan; ///< The JSON of planToStore().
 };
 
-/// The paths of a bundle's script, and of the checksums of all its other files.
-inline const QString kNodeScriptPath = u"das-setup/node.sh"_s;
+/// Returns node.sh and its parts, which are the same in every bundle.
+const QList<BundleFile> &nodeScriptFiles();
+
+/// The path of the file with the checksums of all other files of a bundle.
 inline const QString kChecksumsPath = u"das-setup/SHA256SUMS"_s;
 
 /// Returns the files of an export's folder cluster/, such as the runbook and the SQL scripts.

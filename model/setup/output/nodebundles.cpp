@@ -133,6 +133,18 @@ QString logFile(const ProductProfile &profile)
     return (folder.isEmpty() ? QString() : folder + u'/') + u"repository/logs/wso2carbon.log"_s;
 }
 
+const QList<BundleFile> &nodeScriptFiles()
+{
+    static const QList<BundleFile> files = [] {
+        QList<BundleFile> scripts;
+        for (const QString &path : nodeScriptPaths())
+            scripts.append({u"das-setup/"_s + path, shellFiles({path})});
+        scripts.first().mode = kScriptMode;
+        return scripts;
+    }();
+    return files;
+}
+
 NodeBundles::NodeBundles(const ProductProfile &profile, const ClusterPlan &plan)
     : m_needs(profile, plan),
       m_storedPlan(planToJson(planToStore(plan)))
@@ -154,9 +166,9 @@ QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const ChangeSe
             originals.append(
                 {kOriginalsFolder + u'/' + record.path, original->bytes, original->mode});
     }
+    files += nodeScriptFiles();
     // The checksum of a file would let another user guess its password.
-    files += {{kNodeScriptPath, nodeScript(), kScriptMode},
-              {kRecordPath, recordText(m_needs, node, changes, stamp), kOwnerOnlyMode},
+    files += {{kRecordPath, recordText(m_needs, node, changes, stamp), kOwnerOnlyMode},
               {kStoredPlanPath, m_storedPlan},
               {u"das-setup/changes.diff"_s, changesDiff(changes)}};
     const QMap<QString, QByteArray> rootFiles = filesForRoot(m_needs, node, changes);

@@ -30,10 +30,9 @@ QByteArray shellFiles(const QStringList &paths)
     return text;
 }
 
-QByteArray nodeScript()
+QStringList nodeScriptPaths()
 {
-    static const QByteArray script = shellFiles({u"node.sh"_s});
-    return script;
+    return QStringList{u"node.sh"_s} + shellFilePaths(u"lib"_s);
 }
 
 } // namespace das

@@ -14,7 +14,8 @@ QStringList shellFilePaths(const QString &folder);
 /// Returns the contents of the files `paths` in resources/node/, one after the other.
 QByteArray shellFiles(const QStringList &paths);
 
-/// Returns resources/node/node.sh, which every bundle has.
-QByteArray nodeScript();
+/// Returns the paths of node.sh and of the parts that it loads, relative to resources/node/. Every
+/// bundle has these files at the same paths in its folder das-setup/.
+QStringList nodeScriptPaths();
 
 } // namespace das

@@ -245,12 +245,14 @@ QByteArray bundleArchive(const DeploymentRun &run, const QString &node, RestartN
     const BundleStamp stamp{run.outline.deployment, run.identity.id(), run.identity.author(),
                             run.agreement.clusterId, restartNeed};
     const NodeBundles bundles(*run.input.profile, run.input.plan);
+    QStringList pathsForCheck{kRecordPath, kChecksumsPath};
+    for (const BundleFile &script : nodeScriptFiles())
+        pathsForCheck.append(script.path);
     QMap<QString, PackFile> files;
     for (const BundleFile &file : bundles.filesForNode(
              *run.input.plan.node(node), run.comparison.pending.constFind(node)->changes, stamp,
              Delivery::Folder, run.clusterDocuments)) {
-        if (contents == BundleContents::All || file.path == kNodeScriptPath ||
-            file.path == kRecordPath || file.path == kChecksumsPath)
+        if (contents == BundleContents::All || pathsForCheck.contains(file.path))
             files.insert(file.path, {file.bytes, file.mode});
     }
     return tarArchiveOf(files);

@@ -52,9 +52,9 @@ run_node_script() { # SCRIPT ARGUMENT...
     return "$node_status"
 }
 
-# Prints the path of the node's own copy of node.sh. That copy is still in the work folder if a first installation was interrupted.
+# Prints the path of the node's own node.sh. After an interrupted first installation, only the work folder may have a copy.
 print_node_script_path() {
-    script=$home/das-setup-work/new/das-setup/node.sh
+    script=$home/das-setup-work/node.sh
     if is_change_interrupted && [ -f "$script" ]; then say "$script"; else say "$home/das-setup/node.sh"; fi
 }
 

@@ -117,7 +117,7 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
     if (!bundles)
         return bundles;
     outputs.insert(*bundles);
-    // The other files of node.sh are those of resources/node/, as tst_scripttext shows.
+    // The parts of node.sh are those of resources/node/, as tst_scripttext shows.
     outputs.removeIf([](const Outputs::iterator &output) {
         return output.key().contains("/das-setup/"_L1) && output.key().endsWith(".sh"_L1) &&
                !output.key().endsWith("/node.sh"_L1);

@@ -3,6 +3,7 @@
 #include "support/serverprocess.h"
 #include "support/testmain.h"
 
+#include <QDirIterator>
 #include <QRegularExpression>
 #include <QStorageInfo>
 #include <QTest>
@@ -83,7 +84,7 @@ private slots:
         const DiskImage disk(m_folder.filePath(u"full"_s));
         setUpInstallationFolder(disk.folder());
         int successCount = 0;
-        for (int freeKiB = 0; freeKiB <= 200; freeKiB += 4) {
+        for (int freeKiB = 0; freeKiB <= 400; freeKiB += 8) {
             const QStorageInfo storage(disk.folder());
             QFile diskFillerFile(disk.folder() + u"/filler"_s);
             QVERIFY(diskFillerFile.open(QIODevice::WriteOnly | QIODevice::Unbuffered));
@@ -125,6 +126,27 @@ private slots:
         m_fixture->changes.files.removeAt(1);
         m_fixture->regenerateBundle();
         verifyRepetitionAfterEachKill(u"install"_s);
+        verifyRepetitionAfterEachKill(u"undo"_s);
+    }
+
+    void installed_script_finishes_the_deletion_of_its_parts()
+    {
+        setUpInstallationFolder(fastFolder());
+        QCOMPARE(m_fixture->run(kShell, u"install"_s).exitCode, 0);
+        m_fixture->bundle = m_fixture->home;
+        verifyRepetitionAfterEachKill(u"undo"_s);
+    }
+
+    void installed_script_never_runs_with_parts_of_another_version()
+    {
+        setUpInstallationFolder(fastFolder());
+        for (const QString &version : {u"1"_s, u"2"_s}) {
+            m_fixture->changes.files.first().after = version.toUtf8();
+            m_fixture->regenerateBundle();
+            setScriptVersion(version);
+            QCOMPARE(m_fixture->run(kShell, u"install"_s).exitCode, 0);
+        }
+        m_fixture->bundle = m_fixture->home;
         verifyRepetitionAfterEachKill(u"undo"_s);
     }
 
@@ -238,6 +260,16 @@ private:
     QStringList undoOptions() const { return {m_fixture->bundleId, u"--accept"_s, u"removal"_s}; }
     ScriptRun undo() const { return m_fixture->run(kShell, u"undo"_s, undoOptions()); }
 
+    /// Edits the bundle's node.sh and its parts, so that they work only with those of `version`.
+    void setScriptVersion(const QString &version) const
+    {
+        const QString command = uR"sh(cd "$0" && sed -i "2i script_version=$1" das-setup/node.sh &&
+                sed -i "1i [ \$script_version = $1 ] || exit 9" das-setup/lib/* &&
+                sums=$(cut -c 67- das-setup/SHA256SUMS | xargs -d '\n' sha256sum) &&
+                echo "$sums" >das-setup/SHA256SUMS)sh"_s;
+        QCOMPARE(QProcess::execute(u"sh"_s, {u"-c"_s, command, m_fixture->bundle, version}), 0);
+    }
+
     /// Returns the files with the record, and the names of the backups and of all leftovers.
     FolderSnapshot wholeState() const
     {
@@ -267,6 +299,13 @@ private:
         int callNumber = 1;
         for (; copyFolder(saved, home) && runUntilKilled(command, callNumber, kKillCommand);
              ++callNumber) {
+            if (!QFile::exists(m_fixture->script())) { // The undo deletes it when it is complete.
+                QVERIFY(installationFilesMatch(filesAfter));
+                QVERIFY(
+                    !QDirIterator(home, {u"node.txt"_s}, QDir::Files, QDirIterator::Subdirectories)
+                         .hasNext());
+                continue;
+            }
             if (!installationFilesMatch(filesBefore) && !installationFilesMatch(filesAfter))
                 VERIFY_RUN(m_fixture->run(kShell, u"status"_s), 1, "[interrupted]");
             VERIFY_RUN(m_fixture->run(kShell, command, options), 0, "");
@@ -330,7 +369,7 @@ private:
     /// injects the fault at the chosen call.
     void createFaultInjectingWrappers() const
     {
-        const QString text = QString::fromUtf8(nodeScript());
+        const QString text = QString::fromUtf8(shellFiles(nodeScriptPaths()));
         static const QRegularExpression word(u"\\b[a-z][a-z0-9]+\\b"_s);
         const QString wrapperScript =
             u"#!/bin/dash\nread -r n <'%1/count'\necho $((n - 1)) >'%1/count'\n"

@@ -36,11 +36,16 @@ private slots:
         QVERIFY_OK(pack);
         const Secrets secrets{{kDatabasePasswordName, u"db"_s}, {kSvnPasswordName, u"svn"_s}};
         QVERIFY_OK(writeBundles({m_plan, secrets, *pack, &m_profile}, folder.filePath(u"out"_s)));
-        const QByteArray source =
-            readFile(test::projectRootFolder() + u"/resources/node/node.sh"_s).value();
-        for (const NodePlan &node : m_plan.nodes) {
-            const QString zip = folder.filePath(u"out/%1.zip"_s.arg(node.id));
-            QVERIFY(test::runProgram(u"unzip"_s, {u"-p"_s, zip, kNodeScriptPath}) == source);
+        for (const QString &path :
+             u"node.sh lib/changes.sh lib/hostcheck.sh lib/server.sh lib/transaction.sh"_s.split(
+                 u' ')) {
+            const QByteArray source =
+                readFile(test::projectRootFolder() + u"/resources/node/"_s + path).value();
+            for (const NodePlan &node : m_plan.nodes) {
+                const QString zip = folder.filePath(u"out/%1.zip"_s.arg(node.id));
+                QVERIFY(test::runProgram(u"unzip"_s, {u"-p"_s, zip, u"das-setup/"_s + path}) ==
+                        source);
+            }
         }
     }
 
@@ -50,7 +55,7 @@ private slots:
         static const QRegularExpression call(
             u"(?m)(?:^|[|&;{()]) *(?:refuse|fail|fail_with_log|object|end_with \\d|result \\S+) (.*)"_s);
         static const QRegularExpression arguments(u"^([a-z]+(-[a-z]+)* \"|\"\\$@\")"_s);
-        const QString code = QString::fromUtf8(nodeScript()).remove(comment);
+        const QString code = QString::fromUtf8(shellFiles(nodeScriptPaths())).remove(comment);
         int callCount = 0;
         for (const QRegularExpressionMatch &match : call.globalMatch(code)) {
             QVERIFY2(match.captured(1).contains(arguments), qPrintable(match.captured()));
@@ -62,7 +67,7 @@ private slots:
     void script_passes_shellcheck_data()
     {
         QTest::addColumn<QByteArray>("script");
-        QTest::newRow("node.sh") << nodeScript();
+        QTest::newRow("node.sh") << shellFiles(nodeScriptPaths());
         QTest::newRow("folder") << folderScript(m_profile, m_plan, m_plan.nodes.first());
         QTest::newRow("sandbox") << sandboxScript(NodeNeeds(m_profile, m_plan),
                                                   m_plan.nodes.first());

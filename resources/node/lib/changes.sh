@@ -1,0 +1,498 @@
+# A part of node.sh. It decides which files a command changes, and what the user must confirm. It writes nothing.
+#
+# The record has a line "file MODE ORIGINAL BASE INSTALLED PATH" for each file that the plan edits, adds or deletes. Its
+# three checksums are those of the file before the first bundle, of its last version that no bundle has written, and of
+# the version in the bundle. In all lines of this script, - in place of a checksum means that there is no such file.
+#
+# "install" compares the bundle's record with the installed one:
+#
+#   - A file in the bundle's record gets the bundle's version.
+#   - A file that is only in the installed record has left the plan. It gets its original back, from
+#     das-setup/originals, or is deleted if a bundle had added it. Only an added jar stays.
+#   - das-setup/ gets the bundle's files, and loses all others.
+#   - No other file is touched, except for a jar that one of the bundle replaces.
+#
+# If somebody has edited a file that would change, the command refuses until the user accepts that.
+#
+# The decision has two steps. A function print_targets_of_... prints how each file should be, and find_changes keeps
+# those that differ from the disk. A target is a line "SOURCE MODE WANTED KNOWN PATH":
+#
+#   SOURCE   where the new content is: "bundle", a folder with a copy, or - if the file is to be deleted
+#   MODE     a number, "copied" for the mode of that copy, or - to keep the present one
+#   WANTED   the checksum that the file should have
+#   KNOWN    the checksums that it may have now without counting as edited, written one after the other. It can also be
+#            "any", or "foreign" for a jar that no bundle has added.
+#
+# A change is a line "STATE SOURCE MODE NOW WANTED PATH". NOW is the present checksum, and STATE is "known", "edited" or
+# "foreign". transaction.sh makes the changes, and saves their lines as changes.txt in the backup.
+
+# ---- The targets -----------------------------------------------------------------------------------------------------
+
+# Defines the awk function that removes a jar together with the copy that the server has made of it in dropins/.
+remove_jar='function remove_jar(path, known,    name, folder) {
+    print "- - -", known, path
+    name = folder = path; sub(/.*\//, "", name); gsub(/-/, "_", name); sub(/[.]jar$/, "_1.0.0.jar", name)
+    if (sub(/lib\/[^\/]*$/, "dropins/", folder)) print "- - - any", folder name
+}'
+
+# Prints the input of print_targets_of_bundle that is not in a file.
+print_findings() { # CHECKSUMS
+    printf '%s' "$driver_decisions"
+    if [ -f "$1" ]; then
+        say "sum $(sha256sum <"$1" | cut -c 1-64) $checksums" # The list of checksums cannot contain its own.
+    fi
+    if [ -d das-setup ]; then
+        find das-setup -type f -exec sha256sum {} + | sed 's/^/has /'
+    fi
+}
+
+# Prints the targets that give the folder the files of a bundle. For no bundle at all, both arguments are /dev/null.
+# The awk program reads four parts, with lines such as these:
+#
+#   old, new   file 644 9f86... 9f86... 60a3... repository/conf/carbon.xml   the installed record, and the bundle's
+#   sums       60a3...  repository/conf/carbon.xml                           a file in the bundle
+#   findings   sum 2c26... das-setup/SHA256SUMS                              one more file in the bundle
+#              has fcde...  das-setup/plan.dasplan                           a file in the installed das-setup/
+#              skip repository/components/lib/driver-1.jar                   a jar of the bundle that is not installed
+#              drop repository/components/lib/driver-0.jar                   a jar of the node that is replaced
+# shellcheck disable=SC2016 # The text is for awk.
+print_targets_of_bundle() { # RECORD CHECKSUMS
+    installed_record=/dev/null
+    if [ -f "$record" ]; then
+        installed_record=$record
+    fi
+    print_findings "$2" | awk -v originals="$originals/" "$remove_jar"'
+        part == "old" && $1 == "file" {
+            path = text_after(5)
+            is_old[path] = 1
+            old_mode[path] = $2
+            old_original[path] = $3
+            old_base[path] = $4
+            old_installed[path] = $5
+        }
+        part == "new" && $1 == "file" {
+            path = text_after(5)
+            is_new[path] = 1
+            new_mode[path] = $2
+            new_base[path] = $4
+            new_installed[path] = $5
+            has_bundle = 1
+        }
+        part == "sums" { in_bundle[text_after(1)] = $1 }
+        part == "findings" && $1 == "sum" { in_bundle[text_after(2)] = $2 }
+        part == "findings" && $1 == "has" { on_node[text_after(2)] = $2 }
+        part == "findings" && $1 == "skip" { is_skipped[text_after(1)] = 1 }
+        part == "findings" && $1 == "drop" { is_dropped[text_after(1)] = 1 }
+
+        # Returns the line without its first COUNT fields. A path can contain spaces.
+        function text_after(count,    text) {
+            text = $0
+            while (count-- > 0)
+                sub(/^[^ ]+ +/, "", text)
+            return text
+        }
+
+        # Handles a file of the plan. It may be replaced if the bundle was made from it, or if the installed bundle made
+        # it from the same base.
+        function install(path,    known) {
+            known = new_base[path]
+            if (old_base[path] == new_base[path])
+                known = known old_installed[path]
+            if (new_installed[path] == "-" && path ~ /[.]jar$/)
+                is_dropped[path] = 1
+            else if (path in is_skipped)
+                return
+            else if (path in in_bundle)
+                print "bundle", new_mode[path], new_installed[path], known, path
+            else if (new_installed[path] == "-")
+                print "-", new_mode[path], "-", known, path
+        }
+
+        # Handles a jar that another one replaces. The node keeps a backup of it for good unless a bundle or the server
+        # has made it.
+        function drop(path) {
+            if ((path in is_old) || path ~ /_1[.]0[.]0[.]jar$/)
+                remove_jar(path, "any")
+            else
+                remove_jar(path, "foreign")
+        }
+
+        # Handles a file that has left the plan. If the installed bundle was made from an edited version, going back to
+        # the original would lose those edits, so the file then counts as edited.
+        function revert(path,    original, known, mode) {
+            original = old_original[path]
+            known = original
+            if (old_base[path] == original)
+                known = known old_installed[path]
+            if (original == "-" && path ~ /[.]jar$/) {
+                # A bundle without a driver must not take away the only one of the node. Only "undo all" does that.
+                if (!has_bundle && old_installed[path] != "-")
+                    remove_jar(path, "any")
+            } else if (original == "-") {
+                print "- - -", known, path
+            } else if ((originals path) in on_node) {
+                mode = (old_mode[path] ~ /00$/) ? "copied" : "-" # The file was private only for its password.
+                print originals, mode, original, known, path
+            }
+        }
+
+        # Handles a file in das-setup/ that the bundle lacks. An original stays while the plan edits its file. If no
+        # record lists that file, the original is restored before it is deleted. remove_leftovers deletes node.sh.
+        function discard(path,    file) {
+            file = ""
+            if (index(path, originals) == 1)
+                file = substr(path, length(originals) + 1)
+            if (file in is_new)
+                return
+            if (file != "" && !(file in is_old))
+                print originals, "-", on_node[path], "any", file
+            if (path != "das-setup/node.sh" && path != "das-setup/open-restart")
+                print "- - - any", path
+        }
+
+        END {
+            for (path in is_new)
+                install(path)
+            for (path in is_dropped)
+                drop(path)
+            for (path in is_old)
+                if (!(path in is_new))
+                    revert(path)
+            for (path in in_bundle) # These are the documents and the files of das-setup/.
+                if (!(path in is_new))
+                    print "bundle copied", in_bundle[path], "any", path
+            for (path in on_node)
+                if (!(path in in_bundle))
+                    discard(path)
+            if (!has_bundle)
+                print "- - - any START-HERE.txt"
+        }' part=old "$installed_record" part=new "$1" part=sums "$2" part=findings -
+}
+
+# Prints the targets that take back the changes on the standard input, with the copies in BACKUP. Such a line is:
+#
+#   known bundle 644 9f86... 60a3... repository/conf/carbon.xml
+# shellcheck disable=SC2016 # The text is for awk.
+print_targets_of_backup() { # BACKUP
+    awk -v backup="$1" "$remove_jar"'
+        {
+            mode = $3
+            before = $4
+            after = $5
+            path = substr($0, length($1 $2 $3 $4 $5) + 6)
+
+            known = after
+            if (path ~ /^(das-setup\/|START-HERE)|_1[.]0[.]0[.]jar$/)
+                known = "any"
+            if (before != "-")
+                print backup, (mode ~ /00$|copied/ ? "copied" : "-"), before, known, path
+            else if (path ~ /[.]jar$/)
+                added_jars[path] = known
+            else if (path != "das-setup/node.sh") # remove_leftovers deletes it.
+                print "- - -", known, path
+        }
+        END {
+            for (path in added_jars)
+                remove_jar(path, added_jars[path])
+        }'
+}
+
+# Prints the targets that restore the originals, and the jars of somebody else that a bundle has replaced.
+print_targets_of_originals() {
+    for backup in "$backups"/kept-* "$backups"/[0-9][0-9][0-9][0-9]-*; do
+        grep -s '^foreign ' "$backup/changes.txt" | print_targets_of_backup "$backup"
+    done
+    print_targets_of_bundle /dev/null /dev/null
+}
+
+# ---- From the targets to the changes ---------------------------------------------------------------------------------
+
+# Refuses a path that is no regular file, or that leads out of the installation folder through a symbolic link.
+require_safe_path() { # PATH
+    case /$1/ in
+    //* | /-* | */../* | *\\*) refuse unsafe-path "The path \"$1\" is not allowed." ;;
+    esac
+    if [ -e "$1" ] || [ -h "$1" ]; then
+        if [ ! -f "$1" ] || [ ! -r "$1" ]; then
+            refuse unsafe-path "$home/$1 is not a regular file that you can read. Replace it with one."
+        fi
+    fi
+
+    # Enter the nearest existing folder above the file, to see where it really is.
+    parent=./$1
+    if [ -h "$1" ]; then
+        parent=$(readlink -f "$1")
+    fi
+    until [ -d "$parent/" ] || [ -h "$parent" ]; do
+        parent=${parent%/*}
+    done
+    if ! cd -P "$parent/" 2>/dev/null; then
+        refuse unsafe-path "The folder of $home/$1 cannot be opened. Correct that first."
+    fi
+    case $PWD/ in
+    "$home"/*) ;;
+    *)
+        link=$home/$1
+        until [ -h "$link" ]; do
+            link=${link%/*}
+        done
+        refuse unsafe-path "$link leads out of the installation folder. Replace the symbolic link with its target."
+        ;;
+    esac
+    if [ ! -w . ]; then
+        refuse unwritable "You may not write in $PWD. Make it writable for this user."
+    fi
+    cd "$home" || exit 3
+}
+
+# Sets `changes` to a line for each of TARGETS whose file is not as wanted. Only the first target of a path counts.
+# The awk program reads the checksums on the disk, a line with "--", and the targets:
+#
+#   9f86...  repository/conf/carbon.xml
+#   --
+#   bundle 644 60a3... 9f86... repository/conf/carbon.xml
+find_changes() { # TARGETS
+    existing=
+    while read -r _ _ _ _ path; do
+        if [ -n "$path" ]; then
+            require_safe_path "$path"
+        fi
+        if [ -f "$path" ]; then
+            existing=$existing$path$newline
+        fi
+    done <<TARGETS
+$1
+TARGETS
+    if ! on_disk=$(with_lines "$existing" sha256sum); then
+        fail unreadable "The files in $home could not be read."
+    fi
+    changes=$(printf '%s\n' "$on_disk" -- "$1" | awk '
+        NF == 0 { next }
+        $0 == "--" {
+            is_target = 1
+            next
+        }
+        !is_target {
+            on_disk[substr($0, 67)] = $1
+            next
+        }
+        {
+            source = $1
+            mode = $2
+            wanted = $3
+            known = $4
+            path = substr($0, length($1 $2 $3 $4) + 5)
+
+            now = (path in on_disk) ? on_disk[path] : "-"
+            if (is_seen[path]++ || now == wanted)
+                next
+            if (known == "foreign")
+                state = "foreign"
+            else if (known == "any" || index(known, now))
+                state = "known"
+            else
+                state = "edited"
+            print state, source, mode, now, wanted, path
+        }')
+}
+
+# Calls FUNCTION for each line of `changes`, until it fails. Before each call, sets `state`, `source`, `mode`, `now`,
+# `wanted` and `path` to the fields of the line, and `copy` to the file that has the new content.
+each_change() { # FUNCTION
+    while read -r state source mode now wanted path <&3; do
+        copy=$source/$path
+        if [ "$source" = bundle ]; then
+            copy=$bundle/$path
+        fi
+        if [ -n "$path" ]; then
+            "$1" 3<&- || return
+        fi
+    done 3<<CHANGES
+$changes
+CHANGES
+}
+
+# Sets `newest` to the name of the newest backup, such as 1002-ID, or to 1000 if there is none.
+find_newest_backup() {
+    newest=1000
+    for folder in "$backups"/[0-9][0-9][0-9][0-9]-*; do
+        if [ -f "$folder/changes.txt" ]; then
+            newest=${folder##*/}
+        fi
+    done
+}
+
+# Succeeds if the newest backup is that of an installation before which the folder had no record.
+is_first_installation() {
+    grep -q -s " - [^ ]* $record\$" "$backups/$newest/changes.txt"
+}
+
+# ---- Jars ------------------------------------------------------------------------------------------------------------
+
+# Prints the numbers in the file name of a driver. The number in "sqljdbc42" is not the version of that driver.
+print_driver_version() { # PATH
+    say "${1##*/}" | sed 's/_1\.0\.0\.jar$//; s/^sqljdbc/0-/; s/[^0-9]\{1,\}/./g; s/^\.//; s/\.$//'
+}
+
+object_to_replaced_driver() { # NEW_PATH OLD_PATH
+    [ "$server_folder" = ./ ] || object shared-driver "${1##*/} replaces $2, which the other servers in $home load too."
+    case ${2##*/}:${1##*/} in mariadb*:mysql*) old_version='' ;; *) old_version=$(print_driver_version "$2") ;; esac
+    new_version=$(print_driver_version "$1")
+    [ "$old_version" != "${new_version%%.*}" ] || old_version='' # The name has only the major version.
+    printf '%s\n' "${old_version:-unknown}" "$new_version" | sort -c -V 2>/dev/null ||
+        object older-driver "${1##*/} replaces $2, which may be newer."
+}
+
+print_jars() { # PATTERN
+    printf '%s\n' "$jar_folder"lib/*.jar "$jar_folder"dropins/*.jar | grep -i -E -e "/$1"
+}
+
+# A node has one driver for each type of database. A chosen one replaces the others, and a spare one gives way to them.
+decide_on_driver() { # chosen|spare PATTERN PATH
+    [ -f "$bundle/$3" ] || [ -f "$3" ] || return 0
+    own_copy=$(say "${3##*/}" | sed 's/-/_/g; s/[.]jar$/_1.0.0.jar/')
+    while read -r other; do
+        case $other in '' | "$3" | */"$own_copy") continue ;; esac
+        [ "$1" = chosen ] && decision="drop $other" || decision="skip $3"
+        driver_decisions=$driver_decisions$decision$newline
+        [ "$1" = spare ] || grep -q -F -e " - $other" "$bundle/$record" || object_to_replaced_driver "$3" "$other"
+    done <<JARS
+$(print_jars "$2")
+JARS
+}
+
+# ---- Settings --------------------------------------------------------------------------------------------------------
+
+# Prints "NAME FROM TO" for each line "setting" that differs between two records. An undo goes from LATER to EARLIER.
+# If LATER was made from the node's files as they were then, it knows the earlier value best. A bundle that means
+# to leave the setting NAME as it is also has "kept-NAME".
+print_changed_settings() { # EARLIER LATER
+    [ -f "$1" ] || set -- /dev/null "$2"
+    awk -v command="$command" -v id=- '
+        part == "earlier" && $1 == "bundle" { id = $2 }
+        part == "earlier" && $1 == "setting" { earlier[$2] = earlier["kept-" $2] = $4 }
+        part == "later" && $1 == "follows" { follows = $2 }
+        part == "later" && $1 == "setting" {
+            before = (follows == id || !($2 in earlier)) ? $3 : earlier[$2]
+            if (before "" != $4 "") print $2, command == "undo" ? $4 " " before : before " " $4
+        }' part=earlier "$1" part=later "$2"
+}
+
+# Objects to the changes whose harm other files cannot repair. A value that the product pack has is written as -.
+object_to_lasting_changes() { # EARLIER LATER
+    while read -r name from to; do
+        case $name:$from in
+        key:[!-]*) object key-change "The node would get another key, or WSO2's public one, and could not read what" \
+            "the cluster has encrypted. Ask for a bundle with the cluster's keystore." ;;
+        administrator:[!-]*) object password-change "The files would get another administrator's password, but the" \
+            "user database keeps its own. Ask for a bundle with the password that is valid there." ;;
+        kept-passwords*:[!-]*) [ "$command" = undo ] || object password-change "This bundle would bring back an" \
+            "earlier password (${name#*.}). Ask for a bundle from a fresh copy of this node." ;;
+        database.*:[!-]*) [ ! -e "$log" ] || object data-left-behind "The database \"${name#*.}\" changes from $from" \
+            "to $to. No data is copied. Ask the sender whether the data may stay behind." ;;
+        repository:[!-]*) [ "$to" = - ] || [ ! -d "$artifacts/.svn" ] || object repository-change "The Subversion URL" \
+            "changes to $to, but the server would keep $from. Stop it, and run \"svn relocate\" in $home/$artifacts." ;;
+        time-zone:*) restart_need=all && [ -e "$log" ] && say "What may be lost: the time zone changes, so Spark can" \
+            "overwrite the latest daily and monthly sums with wrong ones. Stop all nodes before you start any." ;;
+        domain:*) restart_need=all ;;
+        start:*) changes_product=yes ;;
+        esac
+    done <<SETTINGS
+$(print_changed_settings "$1" "$2")
+SETTINGS
+}
+
+# ---- Other things that the user must confirm -------------------------------------------------------------------------
+
+# Succeeds if the installed record has KEY, and the bundle's has another value. Sets `installed_value` and `value`.
+differs() { # KEY
+    get "$record" "$1"
+    installed_value=$value
+    get "$bundle/$record" "$1"
+    [ -n "$installed_value" ] && [ "$installed_value" != "$value" ]
+}
+
+# A node may get another address, and a cluster another name, but both at once mean another node.
+is_for_other_node() {
+    if differs domain || differs node; then
+        return 0
+    fi
+    differs address && differs name
+}
+
+object_to_wrong_bundle() {
+    read -r version <bin/version.txt
+    version=${version%[[:space:]]} # The line may end with a carriage return.
+    get "$bundle/$record" product
+    case $version in
+    "$value") ;;
+    *\$\{* | *SNAPSHOT) ;; # Some packs were published without their version.
+    *) refuse other-product "This bundle is for \"$value\", but $home has \"$version\"." ;;
+    esac
+    if is_for_other_node && differs title; then
+        object other-node "This bundle is for $value, but $home is $installed_value. Never turn a copy of a node into" \
+            "another node, because both would have the same index ID."
+    fi
+    if differs bundle && [ "$bundle_id" \< "$installed_value" ]; then
+        get "$record" time
+        object older-bundle "This bundle is from $bundle_time, but the installed one is from $value. Use a newer one."
+    fi
+}
+
+object_to_removal() {
+    object removal "This gives $node the files that it had before its first bundle, and deletes the passwords and the" \
+        "key that the bundles have brought. A node that was set up from the product pack leaves its cluster."
+}
+
+# Succeeds if the file of the present change has more passwords in Secure Vault than its replacement.
+would_lose_vault() {
+    if [ ! -f "$path" ] || [ ! -f "$copy" ]; then
+        return 1
+    fi
+    [ "$(grep -c :secretAlias "$path")" -gt "$(grep -c :secretAlias "$copy")" ]
+}
+
+object_to_edited_file() {
+    if would_lose_vault; then
+        refuse secure-vault "$home/$path has passwords in Secure Vault." \
+            "Ask for a bundle from a fresh copy of this node."
+    fi
+    object edited-file "$home/$path was edited, is missing, or is from another pack. If you accept that, a copy is" \
+        "kept. To keep using the edits, ask for a bundle from a fresh copy of this node."
+    case $path in # The records do not show a key or a password that somebody has changed by hand.
+    */wso2carbon.jks) object key-change "$home/$path can have a key that the bundle does not know." ;;
+    */user-mgt.xml) object password-change "$home/$path can have another administrator's password." ;;
+    esac
+}
+
+# Reviews one change, for each_change. Sets `changes_product` if the file is one of the product.
+review_change() {
+    case $path in
+    das-setup/* | START-HERE.txt) ;;
+    *) changes_product=yes ;;
+    esac
+    # Without --check, the transaction verifies the copies.
+    if [ -n "$is_check_only" ] && [ "$source" != bundle ] && [ "$wanted" != - ]; then
+        if [ "$(sha256sum <"$copy")" != "$wanted  -" ]; then
+            refuse damaged "$home/$copy is damaged. Install an earlier bundle instead."
+        fi
+    fi
+    if [ "$state" = edited ]; then
+        object_to_edited_file
+    fi
+}
+
+# Tells the user about one change, for each_change. It succeeds even if nobody reads the output.
+print_change() {
+    case $wanted:$path in
+    *:das-setup/*.service)
+        if [ -n "$unit" ]; then
+            say "Root must update the service $unit from $home/$path."
+        fi
+        ;;
+    *:das-setup/* | *:START-HERE.txt) ;;
+    -:*) say "  removed  $path" ;;
+    *) say "  written  $path" ;;
+    esac
+    return 0
+}

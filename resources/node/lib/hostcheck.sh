@@ -1,0 +1,143 @@
+# A part of node.sh. It checks whether this host has what the record says that the server needs. It changes nothing.
+
+# Prints the result of each check, and fails if one of them has failed. Sets `java_home`, `server`, and the variables of
+# read_settings.
+check_host() { # RECORD
+    read_settings "$1"
+    get "$1" java-home
+    java_home=${java_home:-${value:-${JAVA_HOME:-}}}
+    find_server
+    results=$(run_checks "$1")
+    say "$results"
+    case $results in
+    *FAILED*) return 1 ;;
+    esac
+}
+
+run_checks() { # RECORD
+    check_java "$1"
+    each "$1" own-address check_address
+    get "$1" own-name
+    check_name "$(uname -n)" '' "$value"
+    each "$1" host check_name
+    each "$1" link check_link
+    if [ -z "$server" ]; then
+        each "$1" configuration check_vault
+        each "$1" port check_port
+    fi
+    if [ "$1" -ef "$record" ]; then # A bundle that is not installed yet may bring the jars.
+        each "$1" jar check_jar
+    fi
+    each "$1" service check_service_in_background
+    wait
+}
+
+result() { # ok|warning|FAILED ID TEXT...
+    verdict=$1
+    id=$2
+    shift 2
+    printf '%-8s %s [%s]\n' "$verdict" "$*" "$id"
+}
+
+check_java() { # RECORD
+    if [ -z "$java_home" ]; then
+        result FAILED java "No JDK is named. Set JAVA_HOME or use --java-home FOLDER."
+        return
+    fi
+    version=$("$java_home/bin/java" -version 2>&1) # This prints a line such as: openjdk version "1.8.0_292"
+    version=${version#* version \"}
+    get "$1" java-versions
+    for suitable in $value; do
+        case $version in
+        "$suitable"[._\"-]*)
+            result ok java "Java ${version%%\"*} is in $java_home."
+            return
+            ;;
+        esac
+    done
+    result FAILED java "\"$java_home\" is no JDK of a suitable version ($value). Name one with --java-home FOLDER."
+}
+
+has_address() { # NAME_OR_ADDRESS
+    if ! own_address=$(getent ahostsv4 "$1" 2>/dev/null); then
+        own_address=$1
+    fi
+    case $own_address in
+    127.*) return 0 ;;
+    esac
+    grep -A 1 -e "-- ${own_address%% *}\$" /proc/net/fib_trie | grep -q 'host LOCAL'
+}
+
+check_address() { # ADDRESS
+    if has_address "$1"; then
+        result ok address "This host has the address $1."
+    else
+        result FAILED address "This host does not have the address $1. Make sure that it is the host of $node."
+    fi
+}
+
+# Checks that NAME resolves, and that it resolves to ADDRESS unless that is empty.
+check_name() { # NAME ADDRESS SEVERITY
+    if ! command -v getent >/dev/null; then
+        return 0
+    fi
+    if ! resolved=$(getent ahostsv4 "$1"); then
+        resolved=$(getent hosts "$1")
+    fi
+    case $resolved in
+    '') result "${3:-FAILED}" name "The name $1 does not resolve. Root must add it to /etc/hosts${2:+, with $2}." ;;
+    "$2${2:+ }"*) ;;
+    *) result FAILED name "The name $1 does not resolve to $2. Root must correct /etc/hosts or DNS." ;;
+    esac
+}
+
+# The server starts even if one of its ports is taken. The kernel lists ports in hexadecimal, and 0A means listening.
+check_port() { # PORT
+    if grep -q -s "^ *[0-9]*: [0-9A-F]*:$(printf %04X "$1") [0:]* 0A " /proc/net/tcp /proc/net/tcp6; then
+        result FAILED port "Another program uses the port $1. Stop it, or ask for a bundle with other ports."
+    fi
+}
+
+# A link of the kind "home" may also lead to another installation, which nodes on one host need.
+check_link() { # server|home FOLDER LINK
+    if [ "$3" -ef "$2" ]; then
+        return 0
+    fi
+    if [ "$1" = home ] && [ -f "$3/bin/version.txt" ]; then
+        return 0
+    fi
+    result FAILED link "Spark needs $3 as a link to $(readlink -f "$2"). Ask root; see START-HERE.txt."
+}
+
+check_jar() { # FOLDER PATTERN NAME
+    if [ -z "$(print_jars "$2")" ]; then
+        result FAILED jar "$3 is missing. Copy it into $home/$1; see START-HERE.txt."
+    fi
+}
+
+check_vault() { # CONFIGURATION_FOLDER
+    if ! grep -q -s '^[^#]*DefaultSecretCallbackHandler' "$1/security/secret-conf.properties"; then
+        return 0
+    fi
+    if [ ! -f "$server_folder/password-tmp" ] && [ ! -f "$server_folder/password-persist" ]; then
+        result FAILED vault "Secure Vault needs the keystore's password in $home/${server_folder#./}password-tmp."
+    fi
+}
+
+# Succeeds if HOST accepts a connection.
+connect() { # HOST PORT
+    if command -v bash >/dev/null; then
+        # shellcheck disable=SC2016 # Bash expands the text.
+        timeout 10 bash --norc -c 'exec 3<>"/dev/tcp/$0/$1"' "$1" "$2" 2>/dev/null
+    else
+        nc -w 10 "$1" "$2" </dev/null >/dev/null 2>&1
+    fi
+}
+
+check_service_in_background() { # HOST PORT NAME
+    if connect "$1" "$2"; then
+        result ok service "$1:$2 responds ($3)."
+    else
+        result FAILED service "$1:$2 does not respond ($3). Start that service, or open the firewall."
+    fi &
+}
