@@ -31,6 +31,7 @@ QByteArray sandboxScript(const NodeNeeds &needs, const NodePlan &node)
 {
     return (folderSettings(needs.profile(), needs.plan(), node) + javaSettings(needs, node))
                .toUtf8() +
+           sharedServerCode() +
            shellFiles(kRunFiles + QStringList{u"run/java.sh"_s, u"run/sandbox.sh"_s});
 }
 

@@ -135,7 +135,8 @@ with_lines() { # LIST COMMAND...
 }
 
 # Sets `bundle_id`, `bundle_time`, `node`, `timeout` and `restart_need` from RECORD. Also sets the paths `launcher`,
-# `server_folder`, `jar_folder`, `log` and `artifacts`, which are relative to the installation folder.
+# `configuration`, `index_id_files`, `server_folder`, `jar_folder`, `log` and `artifacts`, which are relative to the
+# installation folder, and `server_home`, which is the absolute path of `server_folder`.
 read_settings() { # RECORD
     get "$1" format
     if [ "$value" != 1 ]; then
@@ -153,9 +154,15 @@ read_settings() { # RECORD
     restart_need=$value
     get "$1" jar-folder
     jar_folder=${value:+$value/}
+    get "$1" configuration
+    configuration=$value
+    get "$1" index-id-files
+    index_id_files=$value
     get "$1" launcher
     launcher=$value
     server_folder=./${launcher%bin/*}
+    server_home=$home/${server_folder#./}
+    server_home=${server_home%/}
     log=${server_folder#./}repository/logs/wso2carbon.log
     artifacts=${server_folder#./}repository/deployment/server
 }

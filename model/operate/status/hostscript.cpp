@@ -18,12 +18,12 @@ namespace {
 QByteArray hostCode()
 {
     QStringList paths =
-        u"run/output.sh run/owner.sh run/common.sh run/home.sh run/server.sh operate/log.sh "
+        u"run/output.sh run/owner.sh run/common.sh run/home.sh operate/log.sh "
         "operate/network.sh operate/events.sh operate/portguard.sh run/java.sh"_s.split(u' ');
     paths += kRunFiles + shellFilePaths(u"operate"_s);
     paths.removeDuplicates();
     paths.removeOne("operate/main.sh"_L1);
-    return "# The unit's copy of the script begins here.\n" +
+    return "# The unit's copy of the script begins here.\n" + sharedServerCode() +
            shellFiles(paths << u"operate/main.sh"_s);
 }
 
@@ -106,7 +106,6 @@ QString hostSettings(const NodeNeeds &needs, const NodePlan &node)
     const QString heapSize =
         node.heapSize.isEmpty() ? needs.profile().traits.heapSize : node.heapSize;
     return shellAssignment("product"_L1, needs.profile().title) +
-           shellAssignment("launcher"_L1, needs.profile().launcher) +
            shellAssignment("roleless_command"_L1,
                            startCommandLine(needs.profile(), NodePlan(), false)) +
            shellAssignment("service"_L1, serviceName(node)) + javaSettings(needs, node) +

@@ -35,4 +35,10 @@ QStringList nodeScriptPaths()
     return QStringList{u"node.sh"_s} + shellFilePaths(u"lib"_s);
 }
 
+QByteArray sharedServerCode()
+{
+    const QByteArray part = shellFiles({u"lib/server.sh"_s});
+    return part.first(part.indexOf("# ==== Only node.sh uses the rest"));
+}
+
 } // namespace das

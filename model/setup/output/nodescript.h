@@ -18,4 +18,8 @@ QByteArray shellFiles(const QStringList &paths);
 /// bundle has these files at the same paths in its folder das-setup/.
 QStringList nodeScriptPaths();
 
+/// Returns the first sections of lib/server.sh, which find a server and its systemd unit. The
+/// scripts of run/ and operate/ begin with them, so that they give the same answers as node.sh.
+QByteArray sharedServerCode();
+
 } // namespace das

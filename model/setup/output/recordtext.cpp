@@ -61,6 +61,7 @@ void addServer(RecordLines &lines, const NodeNeeds &needs, const NodePlan &node,
     lines.add("product", profile.versionLine);
     lines.add("configuration", profile.configuration);
     lines.add("jar-folder", profile.driverFolder.section(u'/', 0, -2));
+    lines.add("index-id-files", profile.traits.indexNodeIdPaths.join(u' '));
     lines.add("launcher", profile.launcher);
     lines.add("start", startCommandLine(profile, node, changes.areRolesSetInStartScript));
     lines.add("timeout", QString::number(plan.ssh.timeoutSeconds));

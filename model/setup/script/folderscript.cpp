@@ -110,6 +110,7 @@ QString shellFlagAssignment(QLatin1StringView variable, bool isSet)
 QString serverPathVariables(const ProductProfile &profile)
 {
     return shellAssignment("analytics_folder"_L1, profile.analyticsFolder()) +
+           shellAssignment("launcher"_L1, profile.launcher) +
            shellAssignment("configuration"_L1, profile.configuration) +
            shellAssignment("log"_L1, logFile(profile));
 }
@@ -144,7 +145,8 @@ QString javaSettings(const NodeNeeds &needs, const NodePlan &node)
 QByteArray folderScript(const ProductProfile &profile, const ClusterPlan &plan,
                         const NodePlan &node)
 {
-    static const QByteArray code = shellFiles(kRunFiles) + shellFiles({u"run/main.sh"_s});
+    static const QByteArray code =
+        sharedServerCode() + shellFiles(kRunFiles) + shellFiles({u"run/main.sh"_s});
     return folderSettings(profile, plan, node).toUtf8() + code;
 }
 

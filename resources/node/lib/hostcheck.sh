@@ -22,7 +22,7 @@ run_checks() { # RECORD
     each "$1" host check_name
     each "$1" link check_link
     if [ -z "$server" ]; then
-        each "$1" configuration check_vault
+        check_vault
         each "$1" port check_port
     fi
     if [ "$1" -ef "$record" ]; then # A bundle that is not installed yet may bring the jars.
@@ -115,12 +115,9 @@ check_jar() { # FOLDER PATTERN NAME
     fi
 }
 
-check_vault() { # CONFIGURATION_FOLDER
-    if ! grep -q -s '^[^#]*DefaultSecretCallbackHandler' "$1/security/secret-conf.properties"; then
-        return 0
-    fi
-    if [ ! -f "$server_folder/password-tmp" ] && [ ! -f "$server_folder/password-persist" ]; then
-        result FAILED vault "Secure Vault needs the keystore's password in $home/${server_folder#./}password-tmp."
+check_vault() {
+    if lacks_vault_password; then
+        result FAILED vault "Secure Vault needs the keystore's password in $server_home/password-tmp."
     fi
 }
 

@@ -1,42 +1,278 @@
 # A part of node.sh. It finds, starts and stops the server.
+#
+# The first two sections are also part of the scripts with which DAS Setup deploys to folders and over SSH, so that all
+# three ways give the same answers. Those scripts may run as root, and therefore read the installation folder only
+# through as_owner. The two sections change nothing. They use `home` and `server_home`, which are absolute paths, and
+# `launcher`, `configuration`, `log` and `index_id_files`, which are relative to `home`.
 
 # ---- Finding the server ----------------------------------------------------------------------------------------------
 
-# Sets `instance` to "PROCESS:START_TIME", which tells a process from a later one with its number, or clears it.
-find_instance() { # PROCESS
-    instance=
-    if ! read -r process_state 2>/dev/null <"/proc/$1/stat"; then
-        return 0
-    fi
+# Sets `parent_process` and `start_time` to those of PROCESS. Fails if the process has ended.
+read_process_state() { # PROCESS
+    read -r process_state 2>/dev/null <"/proc/$1/stat" || return
     # shellcheck disable=SC2086 # The fields after the name of the process are split.
-    set -- "$1" ${process_state##*) }
-    if [ "$2" != Z ]; then
-        instance=$1:${21}
+    set -- ${process_state##*) }
+    parent_process=$2
+    start_time=${20}
+    [ "$1" != Z ] # This is the state of a process that has ended, and that its parent has not yet collected.
+}
+
+# Prints "PROCESS:START_TIME", which tells a process from a later one with its number, or nothing if it has ended.
+print_instance() { # PROCESS
+    if read_process_state "$1"; then
+        say "$1:$start_time"
     fi
 }
 
-# Sets `server` to the instance of the server, or clears it. The file wso2carbon.pid outlives the server, so it does not
-# tell. Through /proc/PROCESS/root, a server with the same path in a container is not mistaken for this one.
-find_server() {
-    server=
-    processes=$(grep -l -s 'carbon[.]bootstrap[.]Bootstrap' /proc/[0-9]*/cmdline)
-    for process in $processes; do
-        folder=$(tr '\0' '\n' 2>/dev/null <"$process" | sed -n 's/^-Dcarbon[.]home=//p')
-        process=${process%/cmdline}
-        if [ -z "$server" ] && [ "$process/root${folder##*"$newline"}" -ef "$server_folder" ]; then
-            find_instance "${process#/proc/}"
-            server=$instance
+# Succeeds if the file wso2carbon.pid names PROCESS. If another user has written that file for themselves alone, it
+# counts for the processes of that user.
+is_named_in_pid_file() { # PROCESS
+    if named_process=$(as_owner head -n 1 -- "$server_home/wso2carbon.pid" 2>/dev/null | tr -c -d 0-9 | grep .); then
+        [ "$named_process" = "$1" ]
+    elif as_owner test -r "$server_home/wso2carbon.pid"; then
+        return 1
+    else
+        pid_file_owner=$(as_owner stat -c %u -- "$server_home/wso2carbon.pid" 2>/dev/null) || return
+        [ "$pid_file_owner" = "$(stat -c %u "/proc/$1" 2>/dev/null)" ]
+    fi
+}
+
+# Succeeds if PROCESS is a server of the installation folder. Spark's executors and the product's tools have the option
+# -Dcarbon.home too (facts: spark, executors).
+#
+# The file wso2carbon.pid alone does not tell: it outlives the server, and a second server overwrites it (facts:
+# launcher, process id). A process that it does not name must have the user and the group of the owner, who can open
+# /proc/PROCESS/root only then. So no other user can pose as the server, and neither can one in a container.
+# shellcheck disable=SC3013 # The sh of every Linux has the test -ef.
+is_server() { # PROCESS
+    runs_from=
+    has_server_class=
+    while IFS= read -r argument; do
+        case $argument in
+        -Dcarbon.home=*) runs_from=${argument#*=} ;;
+        org.wso2.carbon.bootstrap.Bootstrap) has_server_class=yes ;;
+        *.CoarseGrainedExecutorBackend) return 1 ;;
+        esac
+    done <<ARGUMENTS
+$(tr '\0' '\n' 2>/dev/null <"/proc/$1/cmdline")
+ARGUMENTS
+    if [ ! "$runs_from" -ef "$server_home" ]; then
+        return 1
+    fi
+    if [ -n "$has_server_class" ] && as_owner test "/proc/$1/root$runs_from" -ef "$server_home"; then
+        return 0
+    fi
+    is_named_in_pid_file "$1"
+}
+
+# Prints the process IDs of the servers of the folder, each followed by a space. There should be at most one.
+print_servers() {
+    # With -F, the grep of BusyBox would search only up to the first null byte.
+    candidates=$(grep -l -s -e '-Dcarbon\.home=' /proc/[0-9]*/cmdline)
+    for candidate in $candidates; do
+        process=${candidate#/proc/}
+        process=${process%/*}
+        if ! read_process_state "$process"; then
+            continue
+        fi
+        case $candidates in
+        *"/$parent_process/"*) continue ;; # A child has the arguments of its parent until it runs another program.
+        esac
+        if is_server "$process"; then
+            printf '%s ' "$process"
         fi
     done
 }
 
-# Sets `unit` to the name of the systemd service that starts this server, or clears it.
-find_unit() {
-    unit=$(grep -l -s -F -e "$home/$launcher" /etc/systemd/system/*.service)
-    unit=${unit##*/}
+# Prints the process ID of the server, if it runs.
+server_process() {
+    servers=$(print_servers)
+    if [ -n "$servers" ]; then
+        say "${servers%% *}"
+    fi
+}
+
+# Prints the instance of the server, if it runs.
+server_instance() {
+    servers=$(print_servers)
+    if [ -n "$servers" ]; then
+        print_instance "${servers%% *}"
+    fi
+}
+
+# Succeeds if a server has ever run in the installation folder FOLDER.
+has_run() { # FOLDER
+    for marker_file in "$log" "${launcher%bin/*}wso2carbon.pid" $index_id_files; do
+        if [ -e "$1/$marker_file" ]; then
+            return 0
+        fi
+    done
+    return 1
+}
+
+# Succeeds if the last server process has logged the end of its shutdown. Spark can keep the process alive for many
+# minutes after that (facts: launcher, remaining process). A new process writes its process ID before it logs anything.
+has_halted() {
+    pid_file=$server_home/wso2carbon.pid
+    if as_owner test -e "$pid_file" && ! as_owner test "$home/$log" -nt "$pid_file"; then
+        return 1
+    fi
+    as_owner tail -c 1048576 "$home/$log" 2>/dev/null |
+        grep -a -o -E 'Starting WSO2 Carbon|Halting JVM' | tail -n 1 | grep -q Halting
+}
+
+# Succeeds if Subversion has filled the working copy. A file has a checksum there only once the repository has it.
+has_synchronized_artifacts() {
+    as_owner grep -q -s -a -E 'normalfile(\([^)]*\))?[$]sha1[$]' "$server_home/repository/deployment/server/.svn/wc.db"
+}
+
+# Succeeds if a starting server would ask for the password of Secure Vault, on a console that it does not have (facts:
+# vault, start).
+lacks_vault_password() {
+    vault_settings=$home/$configuration/security/secret-conf.properties
+    as_owner grep -q -s '^[^#]*DefaultSecretCallbackHandler' "$vault_settings" || return
+    ! as_owner test -f "$server_home/password-tmp" && ! as_owner test -f "$server_home/password-persist"
+}
+
+# ---- Finding its systemd unit ----------------------------------------------------------------------------------------
+# A unit belongs to the installation folder whose server it starts, whatever its name is, and whoever has written it.
+
+unit_folder=/etc/systemd/system
+
+has_systemd() {
+    [ -d /run/systemd/system ]
+}
+
+print_unit_property() { # UNIT NAME
+    property=$(systemctl show -p "$2" -- "$1" 2>/dev/null)
+    say "${property#*=}" # Old versions of systemctl lack --value.
+}
+
+# Prints the lines of a unit, of its drop-in files and of the init script that it was generated from, without comments.
+print_unit_lines() { # UNIT
+    {
+        systemctl cat -- "$1"
+        cat -- "/etc/init.d/${1%.service}"
+    } 2>/dev/null | grep -v '^[[:space:]]*#'
+}
+
+# Prints the absolute paths in a unit. A path in double quotes can contain spaces, and systemd's escapes \", %% and $$.
+print_paths_in_unit() { # UNIT
+    unit_lines=$(print_unit_lines "$1")
+    say "$unit_lines" | grep -o "/[^[:space:]\"';:]*"
+    say "$unit_lines" | grep -o -E '"/([^"\\]|\\.)*"' | sed 's/^"//; s/"$//; s/\\\(.\)/\1/g; s/\([%$]\)\1/\1/g'
+}
+
+# Succeeds if UNIT contains the path of FOLDER or of its launcher. The path may lead through a symbolic link.
+# shellcheck disable=SC3013 # The sh of every Linux has the test -ef.
+names_folder() { # UNIT FOLDER
+    if print_unit_lines "$1" | grep -q -F -e "$2/$launcher"; then
+        return 0
+    fi
+    while IFS= read -r named_path; do
+        if [ "${named_path%/"$launcher"}" -ef "$2" ]; then
+            return 0
+        fi
+    done <<PATHS
+$(print_paths_in_unit "$1")
+PATHS
+    return 1
+}
+
+# Succeeds if UNIT can keep a server running. Other units may call the launcher too, for example for a nightly restart.
+is_lasting_unit() { # UNIT
+    if [ "$(print_unit_property "$1" LoadState)" != loaded ]; then
+        return 1
+    fi
+    [ "$(print_unit_property "$1" Type):$(print_unit_property "$1" RemainAfterExit)" != oneshot:no ]
+}
+
+# Prints the units that run the launcher of the folder, including those of init scripts, but not KNOWN_UNIT.
+print_units_with_launcher() { # KNOWN_UNIT
+    {
+        grep -l -s -e "^ExecStart *=.*${launcher##*/}" "$unit_folder"/*.service "$unit_folder"/*.service.d/*.conf \
+            /usr/local/lib/systemd/system/*.service /usr/lib/systemd/system/*.service /lib/systemd/system/*.service
+        grep -l -s -F -e "${launcher##*/}" /etc/init.d/*
+    } | while IFS= read -r unit_file; do
+        unit_name=${unit_file%.d/*.conf}
+        unit_name=${unit_name##*/}
+        unit_name=${unit_name%.service}.service
+        if [ "$unit_name" != "$1" ] && names_folder "$unit_name" "$home" && is_lasting_unit "$unit_name"; then
+            say "$unit_name"
+        fi
+    done
+}
+
+# Prints the service in whose control group PROCESS runs, if any.
+print_enclosing_unit() { # PROCESS
+    sed -n -E 's#^[0-9]+:(name=systemd)?:.*/([^/]*\.service)$#\2#p' "/proc/$1/cgroup" 2>/dev/null | tail -n 1
+}
+
+# Prints the unit whose main process is the running server or its launcher. This finds a unit that starts the launcher
+# through a script of the administrator, but not sshd or cron, in whose control groups a server can run too.
+print_unit_of_running_server() {
+    process=$(server_process)
+    if [ -z "$process" ]; then
+        return 0
+    fi
+    unit_name=$(print_enclosing_unit "$process")
+    if [ -z "$unit_name" ]; then
+        return 0
+    fi
+    main_process=$(print_unit_property "$unit_name" MainPID)
+    if [ "$main_process" = "$process" ] || grep -q -s -e "${launcher##*/}" "/proc/$main_process/cmdline"; then
+        say "$unit_name"
+    fi
+}
+
+# Sets `units` to the names of all units that start the server, and `unit` to the one to use: an active one, or else an
+# enabled one, or else the first. Both are empty if there is none. KNOWN_UNIT, unless it is empty, is the first.
+find_unit() { # KNOWN_UNIT
+    units=
+    unit=
+    if ! has_systemd; then
+        return 0
+    fi
+    units=$(
+        {
+            say "$1"
+            print_units_with_launcher "$1"
+            print_unit_of_running_server
+        } | awk 'NF && !is_seen[$0]++' # This drops empty and repeated lines.
+    )
+    for unit_test in is-active is-enabled; do
+        for unit in $units; do
+            if systemctl -q "$unit_test" -- "$unit" 2>/dev/null; then
+                return 0
+            fi
+        done
+    done
+    unit=${units%%"$newline"*}
+}
+
+# Succeeds unless UNIT is stopped. A unit that waits to restart a crashed server has no process, but is not stopped.
+is_unit_busy() { # UNIT
+    case $(print_unit_property "$1" ActiveState) in
+    inactive | failed) return 1 ;;
+    esac
+}
+
+# ==== Only node.sh uses the rest of this file =========================================================================
+
+# node.sh runs as the owner of the installation folder already.
+as_owner() { # COMMAND...
+    "$@"
+}
+
+# Sets `server` to the instance of the server, or clears it.
+find_server() {
+    server=$(server_instance)
 }
 
 # ---- The open restart ------------------------------------------------------------------------------------------------
+# The times of the files cannot tell whether the server must restart. Some changes need no restart, a new start command
+# changes no file of the product, and an undo can return to the files with which the server has started. So each change
+# of a running server writes the answer into $open_restart. That note is void once the server is another process.
 
 # Sets `restart_note` to the new content of $open_restart: the running server, the bundle with which it has started,
 # and "all" if all nodes must restart together. An undo that returns to that bundle ends the need to restart.
@@ -82,7 +318,7 @@ report_server() {
 
 # Starts the server, and waits until it does its work.
 start_server() {
-    find_unit
+    find_unit ''
     if [ -n "$unit" ]; then
         refuse service "This server is a service. Root must run: systemctl start $unit"
     fi
@@ -114,7 +350,7 @@ probe_earlier_node() { # HOST PORT NAME
 
 # Two servers that fill an empty user database at the same time break each other's start.
 object_to_early_start() {
-    if [ -f "$log" ]; then
+    if has_run "$home"; then
         return 0
     fi
     earlier_nodes=
@@ -127,7 +363,7 @@ object_to_early_start() {
 
 # Runs the launcher with the options and the address for Spark that the line "start" of the record has.
 launch_server() (
-    rm -f "$server_folder/wso2carbon.pid" # The launcher does nothing while any process has the number in this file.
+    rm -f "$server_home/wso2carbon.pid" # The launcher does nothing while any process has the number in this file.
     get "$record" start
     set -f --
     for word in $value; do
@@ -139,16 +375,11 @@ launch_server() (
     LC_ALL=$user_locale JAVA_HOME=$java_home sh "$launcher" "$@" </dev/null >/dev/null
 )
 
-# Succeeds if Subversion has filled the working copy. A file has a checksum there only once the repository has it.
-is_synchronized() {
-    grep -q -s -a -E 'normalfile(\([^)]*\))?[$]sha1[$]' "$artifacts/.svn/wc.db"
-}
-
 # Sets `synchronization` to "commit" or "checkout" if the server has yet to do that for the first time, or clears it.
 find_first_synchronization() {
     get "$record" subversion
     synchronization=$value
-    if is_synchronized; then
+    if has_synchronized_artifacts; then
         synchronization=
     fi
 }
@@ -265,7 +496,7 @@ wait_for_start() { # STATE_AT_THE_TOP_OF_THE_LOG
 wait_for_subversion() { # commit|checkout
     say "Waiting for the first $1 with Subversion, which can take minutes. Start no other node meanwhile."
     idle=0
-    until is_synchronized && [ "$idle" -ge "$pause" ]; do
+    until has_synchronized_artifacts && [ "$idle" -ge "$pause" ]; do
         failures=$(print_new_log | grep -a -c -E 'Deployment synchronization .* failed|No Repository found for')
         if [ "$failures" -ge 3 ]; then
             fail_with_log subversion "The first $1 keeps failing. Stop the server, fix the cause, and start it again."
@@ -290,29 +521,37 @@ wait_for_artifacts() {
 
 # ---- Stopping the server ---------------------------------------------------------------------------------------------
 
-# Succeeds if the server has shut down. Spark can keep its process alive for many minutes after that.
-has_halted() {
-    tail -c 1048576 "$log" 2>/dev/null | grep -a -o -E 'Starting WSO2 Carbon|Halting JVM' | tail -n 1 | grep -q Halting
+# Succeeds if systemd runs the server, or is about to start it again. A unit that uses su has the server in another
+# control group, so an active unit counts too.
+is_run_by_systemd() {
+    if [ -z "$unit" ]; then
+        return 1
+    elif [ -z "$server" ]; then
+        is_unit_busy "$unit"
+    elif [ "$(print_enclosing_unit "${server%:*}")" != "$unit" ]; then
+        systemctl -q is-active -- "$unit"
+    fi
 }
 
 # Tells the server to stop, and waits until its process has ended. That is killed only after the server has shut down.
 stop_server() {
-    find_unit
+    find_server
+    find_unit ''
+    if is_run_by_systemd; then
+        refuse service "systemd would start this server again. Root must run: systemctl stop $unit"
+    fi
     waited=0
     signalled=
     halted_seconds=0
     grace_seconds=$((timeout < 60 ? timeout / 2 + 1 : 30))
-    find_server
     while [ -n "$server" ]; do
         process=${server%:*}
-        if [ -n "$unit" ] && grep -q -s "/$unit\$" "/proc/$process/cgroup"; then
-            refuse service "systemd would start this server again. Root must run: systemctl stop $unit"
-        fi
         if [ "$waited" -gt "$timeout" ]; then
             fail stalled "The server has not ended within $timeout s. Read $home/$log."
         fi
-        if [ "$server" != "$signalled" ] && ! kill "$process"; then
-            fail other-user "Stop the server as its own user."
+        if [ "$server" != "$signalled" ] && ! kill "$process" 2>/dev/null && [ -d "/proc/$process" ]; then
+            fail other-user "The server still runs, because it belongs to $(stat -c %U "/proc/$process"), and you may" \
+                "not stop it. Root must run: kill $process"
         fi
         signalled=$server
         if has_halted; then

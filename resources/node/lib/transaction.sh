@@ -25,7 +25,7 @@
 apply_changes() { # NEW_BACKUP USED_BACKUP ID_AFTER_AN_UNDO
     each_change review_change
     refuse_if_objected
-    find_unit
+    find_unit ''
     if [ -n "$is_check_only" ]; then
         say "The command would change:"
         each_change print_change
@@ -62,8 +62,7 @@ take_lock() {
     if [ -n "$is_check_only" ]; then
         return 0
     fi
-    find_instance $$
-    own_lock=.das-setup-lock.$instance
+    own_lock=.das-setup-lock.$(print_instance $$)
     trap 'rm -f "$home/$own_lock"' EXIT
     trap 'exit 3' HUP INT TERM
     if ! true >"$own_lock"; then
@@ -71,8 +70,7 @@ take_lock() {
     fi
     for lock in .das-setup-lock.*; do
         holder=${lock##*.}
-        find_instance "${holder%:*}"
-        if [ "$instance" != "$holder" ]; then
+        if [ "$(print_instance "${holder%:*}")" != "$holder" ]; then
             rm -f "$lock"
         elif [ "$lock" != "$own_lock" ]; then
             refuse busy "Process ${holder%:*} is working in $home. Try again after its end."

@@ -4,11 +4,6 @@
 held_extension=car.das-setup-held
 failed_run_pattern='Deployment synchronization (update|commit) for tenant .* failed'
 
-# Succeeds if the working copy has a file that is in the repository. Only such a file has a checksum in the working copy's database.
-has_synchronized_artifacts() {
-    as_owner grep -q -s -a -E 'normalfile(\([^)]*\))?\$sha1\$' "$server_home/$artifact_path/.svn/wc.db"
-}
-
 # Succeeds if the server has a synchronizer and artifacts, and none of them is in the repository yet.
 has_only_local_artifacts() {
     ! has_synchronized_artifacts &&

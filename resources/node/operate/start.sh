@@ -14,12 +14,6 @@ kill_server_of_other_user() { # PROCESS
     [ ! -d "/proc/$1" ] || [ "$(cd -- "$server_home" && pwd -P)" != "$server_home" ] || kill "$1"
 }
 
-# Succeeds if the last server process has logged the end of its shutdown. A new process first writes its process ID.
-has_halted() {
-    as_owner test "$home/$log" -nt "$server_home/wso2carbon.pid" &&
-        as_owner tail -c 1048576 "$home/$log" 2>/dev/null | grep -a -o -E 'Starting WSO2 Carbon|Halting JVM' | tail -n 1 | grep -q Halting
-}
-
 # Waits for the end of a server that has shut down. Spark can keep its process alive for many minutes, so that is killed after half
 # a minute (facts: launcher, remaining process).
 end_halted_server() {
@@ -218,10 +212,8 @@ start_in_job() {
     { ensure_service && bring_server_up; } || exit 3
 }
 
-# Refuses to start a server that would ask for the password of Secure Vault on a console that it does not have (facts: vault, start).
 require_vault_password() {
-    as_owner grep -q -s '^[^#]*DefaultSecretCallbackHandler' "$home/$configuration/security/secret-conf.properties" || return 0
-    as_owner test -f "$server_home/password-tmp" || as_owner test -f "$server_home/password-persist" ||
+    ! lacks_vault_password ||
         refuse "with Secure Vault, the server cannot start without its keystore password: save it in $server_home/password-tmp"
 }
 

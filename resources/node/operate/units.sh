@@ -1,21 +1,5 @@
-# These functions find the systemd unit of a server, and start and stop the server through it. The unit can be the one that
-# service.sh writes, or one of the administrator. A unit belongs to the installation folder whose server it starts, whatever its name.
-
-unit_folder=/etc/systemd/system
-
-has_systemd() {
-    [ -d /run/systemd/system ]
-}
-
-print_unit_property() { # UNIT NAME
-    property=$(systemctl show -p "$2" -- "$1" 2>/dev/null)
-    say "${property#*=}" # Old versions of systemctl lack --value.
-}
-
-# Prints the lines of a unit, of its drop-in files and of the init script that it was generated from, without comments.
-print_unit_lines() { # UNIT
-    { systemctl cat -- "$1"; cat -- "/etc/init.d/${1%.service}"; } 2>/dev/null | grep -v '^[[:space:]]*#'
-}
+# These functions start and stop the server through its systemd unit, which lib/server.sh finds. The unit can be the one that
+# service.sh writes, or one of the administrator.
 
 # Prints the name of the unit that DAS Setup has written for the installation folder, if there is one.
 print_own_unit() {
@@ -27,70 +11,10 @@ print_own_unit() {
     done
 }
 
-# Succeeds if UNIT contains the path of FOLDER or of its launcher. The path may lead through a symbolic link.
-names_folder() { # UNIT FOLDER
-    print_unit_lines "$1" | grep -q -F -e "$2/$launcher" || print_unit_lines "$1" | grep -o "/[^[:space:]\"';:]*" | {
-        while IFS= read -r named_path; do
-            # shellcheck disable=SC3013 # Every current shell has -ef.
-            [ ! "${named_path%/"$launcher"}" -ef "$2" ] || exit 0
-        done
-        exit 1
-    }
-}
-
-# Succeeds if UNIT can keep a server running. Other units may call the launcher too, for example for a nightly restart.
-is_lasting_unit() { # UNIT
-    [ "$(print_unit_property "$1" LoadState)" = loaded ] &&
-        [ "$(print_unit_property "$1" Type):$(print_unit_property "$1" RemainAfterExit)" != oneshot:no ]
-}
-
-# Prints the units of the administrator that run the launcher of the installation folder, including those of init scripts.
-print_units_with_launcher() {
-    {
-        grep -l -s -e "^ExecStart *=.*${launcher##*/}" "$unit_folder"/*.service "$unit_folder"/*.service.d/*.conf \
-            /usr/local/lib/systemd/system/*.service /usr/lib/systemd/system/*.service /lib/systemd/system/*.service
-        grep -l -s -F -e "${launcher##*/}" /etc/init.d/*
-    } | while IFS= read -r unit_file; do
-        unit_name=${unit_file%.d/*.conf} && unit_name=${unit_name##*/} && unit_name=${unit_name%.service}.service
-        [ "$unit_name" = "$own_unit" ] || ! names_folder "$unit_name" "$home" || ! is_lasting_unit "$unit_name" || say "$unit_name"
-    done
-}
-
-# Prints the service in whose control group PROCESS runs, if any.
-print_enclosing_unit() { # PROCESS
-    sed -n -E 's#^[0-9]+:(name=systemd)?:.*/([^/]*\.service)$#\2#p' "/proc/$1/cgroup" 2>/dev/null | tail -n 1
-}
-
-# Prints the unit whose main process is the running server or its launcher. This finds a unit that starts the launcher through a
-# script of the administrator, but not sshd or cron, in whose control groups a server can run too.
-print_unit_of_running_server() {
-    server=$(server_process)
-    [ -n "$server" ] && unit_name=$(print_enclosing_unit "$server") && [ -n "$unit_name" ] || return 0
-    main_process=$(print_unit_property "$unit_name" MainPID)
-    if [ "$main_process" = "$server" ] || grep -q -s -e "${launcher##*/}" "/proc/$main_process/cmdline"; then
-        say "$unit_name"
-    fi
-}
-
-# Sets `units` to the names of all units that start the server, and `unit` to the one to use: an active one, or else an enabled one,
-# or else any. Sets `own_unit` to the one that DAS Setup has written. Each is empty if there is no such unit.
+# Sets `own_unit` to the unit that DAS Setup has written, or clears it. Also sets `units` and `unit`, as find_unit does.
 find_units() {
-    own_unit=$(print_own_unit) units='' unit=''
-    has_systemd || return 0
-    units=$({ say "$own_unit" && print_units_with_launcher && print_unit_of_running_server; } | awk 'NF && !is_known[$0]++')
-    for unit_test in is-active is-enabled; do
-        for unit in $units; do
-            ! systemctl -q "$unit_test" -- "$unit" 2>/dev/null || return 0
-        done
-    done
-    unit=${units%%"$newline"*}
-}
-
-# Succeeds unless UNIT is stopped. A unit that waits to restart a crashed server has no process, but is not stopped.
-is_unit_busy() { # UNIT
-    case $(print_unit_property "$1" ActiveState) in
-    inactive | failed) return 1 ;;
-    esac
+    own_unit=$(print_own_unit)
+    find_unit "$own_unit"
 }
 
 is_any_unit_busy() {

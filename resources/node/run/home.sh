@@ -70,14 +70,6 @@ find_home() {
     [ -z "$is_missing" ] || refuse_missing_product
 }
 
-# Succeeds if a server has ever run in FOLDER.
-has_run() { # FOLDER
-    for marker_file in "$log" "${analytics_folder:-.}/wso2carbon.pid" $index_id_files; do
-        [ ! -e "$1/$marker_file" ] || return 0
-    done
-    return 1
-}
-
 # Prints the text of the first element NAME in a configuration file. XML comments are ignored. With PARENT, the search begins at
 # the first element of that name. The size limit keeps a damaged file from stalling mawk, which is very slow on huge records.
 print_setting() { # FILE NAME [PARENT]

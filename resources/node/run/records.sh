@@ -74,7 +74,7 @@ finish_interrupted_change() {
     # An undo was killed after it had deleted node.sh, or a first installation before it had changed anything.
     for lock; do
         lock_holder=${lock##*.}
-        ! read_process_state "${lock_holder%:*}" || [ "$start_time" != "${lock_holder#*:}" ] || return 0
+        [ "$(print_instance "${lock_holder%:*}")" != "$lock_holder" ] || return 0
     done
     rm -rf -- "$home/das-setup-work" "$@"
     rmdir -- "$home/das-setup" "$backups" 2>/dev/null || :

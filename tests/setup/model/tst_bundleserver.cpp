@@ -1,10 +1,14 @@
 #include "base/profile/startline.h"
 #include "support/bundlescriptfixture.h"
 #include "support/exhaustive.h"
+#include "support/standinserver.h"
 #include "support/testmain.h"
 
 #include <QTcpServer>
 #include <QTest>
+
+#include <sched.h>
+#include <sys/mount.h>
 
 using namespace Qt::StringLiterals;
 
@@ -152,6 +156,84 @@ private slots:
         VERIFY_RUN(run(u"stop"_s), 0, "is stopped");
         VERIFY_RUN(run(u"status"_s), 1, "is stopped");
         VERIFY_RUN(start(), 0, "is running with these files");
+    }
+
+    void server_of_another_user_is_found_and_is_not_reported_as_stopped_data()
+    {
+        QTest::addColumn<unsigned>("pidFileMode");
+        QTest::newRow("readable process ID") << 0644U;
+        QTest::newRow("private process ID") << 0600U;
+    }
+    void server_of_another_user_is_found_and_is_not_reported_as_stopped()
+    {
+        QFETCH(const unsigned, pidFileMode);
+        QCOMPARE(installNewBundle().exitCode, 0);
+        const test::StandInServer serverOfRoot(m_fixture->home);
+        QCOMPARE(::chmod(qPrintable(m_fixture->home + u"/wso2carbon.pid"_s), pidFileMode), 0);
+        VERIFY_RUN(run(u"status"_s), 0, u"as process %1."_s.arg(serverOfRoot.process()));
+        VERIFY_RUN(run(u"stop"_s), 3, u"kill %1 [other-user]"_s.arg(serverOfRoot.process()));
+        m_fixture->changes.files.first().after = "later";
+        VERIFY_RUN(installNewBundle(), 0, "A restart is open");
+        m_fixture->isRunByDasSetup = true;
+        VERIFY_RUN(run(u"inspect"_s), 0, u"server=%1:"_s.arg(serverOfRoot.process()));
+    }
+
+    void server_of_another_group_is_found_and_stopped()
+    {
+        QCOMPARE(installNewBundle().exitCode, 0);
+        m_fixture->addFakeStartScript();
+        m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
+        QCOMPARE(QProcess::execute(u"setpriv"_s,
+                                   {u"--reuid=%1"_s.arg(BundleScriptFixture::kInstallationOwnerUid),
+                                    u"--regid=4321"_s, u"--clear-groups"_s, u"sh"_s, u"-c"_s,
+                                    u"cd \"$0\" && sh bin/wso2server.sh"_s, m_fixture->home}),
+                 0);
+        const QString arguments = u"/proc/%1/cmdline"_s.arg(ownFile(u"wso2carbon.pid"_s).toInt());
+        QTRY_VERIFY(readFile(arguments).value_or("").contains("-Dcarbon.home"));
+        VERIFY_RUN(run(u"status"_s), 0, "is running");
+        VERIFY_RUN(run(u"stop"_s), 0, "is stopped");
+        QCOMPARE(readFile(arguments).value_or(""), "");
+    }
+
+    void unit_is_found_if_it_names_a_link_to_the_folder()
+    {
+        QFETCH_GLOBAL(const QStringList, shell);
+        if (QProcess::execute(u"unshare"_s,
+                              {u"--mount"_s, u"test"_s, u"-d"_s, u"/etc/systemd"_s}) != 0)
+            DAS_SKIP_UNPRIVILEGED("no right to mount on /etc/systemd");
+        m_fixture->node.home = m_fixture->folder.filePath(u"a \"link\" 100% $x"_s);
+        QVERIFY(QFile::link(m_fixture->home, m_fixture->node.home));
+        QCOMPARE(installNewBundle().exitCode, 0);
+        // The script sees a host on which systemd runs the unit of the bundle.
+        const QString host = m_fixture->folder.filePath(u"host"_s);
+        BundleScriptFixture::createFile(host + u"/etc/systemd/system/any.service"_s,
+                                        ownFile(u"das-setup/das-receiver_s_1.service"_s));
+        QVERIFY(QDir().mkpath(host + u"/run/systemd/system"_s));
+        BundleScriptFixture::createFile(m_fixture->folder.filePath(u"shell/systemctl"_s),
+                                        "#!/bin/sh\ncase $* in\n"
+                                        "cat*) cat \"/etc/systemd/system/$3\" ;;\n"
+                                        "*LoadState*) echo LoadState=loaded ;;\n"
+                                        "*ActiveState*) echo ActiveState=active ;;\n"
+                                        "esac\n",
+                                        0755);
+        const auto runOnHost = [&](const QString &command) {
+            return m_fixture->run(
+                shell, command, {}, {},
+                [etc = QFile::encodeName(host + u"/etc/systemd"_s),
+                 run = QFile::encodeName(host + u"/run"_s)] {
+                    if (::unshare(CLONE_NEWNS) != 0 ||
+                        ::mount("none", "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 ||
+                        ::mount(run.constData(), "/run", nullptr, MS_BIND, nullptr) != 0 ||
+                        ::mount(etc.constData(), "/etc/systemd", nullptr, MS_BIND, nullptr) != 0)
+                        ::_exit(1);
+                });
+        };
+        VERIFY_RUN(runOnHost(u"start"_s), 2, "systemctl start any.service [service]");
+        m_fixture->node.roles = Role::Receiver;
+        m_fixture->regenerateBundle();
+        VERIFY_RUN(runOnHost(u"install"_s), 0, "Root must update the service any.service");
+        const test::StandInServer server(m_fixture->node.home);
+        VERIFY_RUN(runOnHost(u"stop"_s), 2, "systemctl stop any.service [service]");
     }
 
     void start_is_waited_for_while_its_log_advances()

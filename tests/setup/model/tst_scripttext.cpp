@@ -89,6 +89,16 @@ private slots:
                  QStringList{u"no_such_function"_s});
     }
 
+    void no_script_has_its_own_version_of_a_shared_function()
+    {
+        const QSet<QString> shared = test::shellFunctionsOf(QString::fromUtf8(sharedServerCode()));
+        QVERIFY(shared.contains(QSet{u"print_servers"_s, u"find_unit"_s, u"has_run"_s}));
+        const QByteArray others =
+            shellFiles(shellFilePaths(u"run"_s) + shellFilePaths(u"operate"_s));
+        QCOMPARE((shared & test::shellFunctionsOf(QString::fromUtf8(others))).values(),
+                 QStringList());
+    }
+
     void run_names_nothing_of_operate()
     {
         const QString run = QString::fromUtf8(shellFiles(shellFilePaths(u"run"_s)));
