@@ -44,7 +44,7 @@ Usage: sh node.sh COMMAND [OPTION...]
   stop       Stops the server, and waits until it has ended.
   status     Shows the installed bundle, whether the server runs, and whether it must restart.
 
-  --accept NAME       Overrides the refusal that ends with [NAME], if the command offers that.
+  --accept NAME       With install, undo or start: overrides the refusal that ends with [NAME], if it offers that.
   --check             With install or undo: lists the changes without making them.
   --home FOLDER       The installation folder, if it is not around this script or where the bundle expects it.
   --java-home FOLDER  With check or start: the JDK, in place of the one in the bundle and of JAVA_HOME.
@@ -314,44 +314,59 @@ run_status() {
 
 # ---- The command line ------------------------------------------------------------------------------------------------
 
-# Sets `command`, `undo_target`, and the variables of the options: `home`, `java_home`, `accepted` and `is_check_only`.
-read_command_line() { # ARGUMENT...
-    command=${1:-}
+# Refuses OPTION unless the command is one of those that use it.
+require_command() { # OPTION COMMANDS
+    case " $2 " in
+    *" $command "*) ;;
+    *) refuse usage "\"$command\" does not take $1. $outcome See: sh $script help" ;;
+    esac
+}
+
+set_home() { # FOLDER
+    require_command "a folder" "check install undo start stop status"
+    if [ -n "$home" ]; then
+        refuse usage "\"$command\" takes one folder, but got \"$home\" and \"$1\". $outcome See: sh $script help"
+    fi
+    home=$1
+}
+
+# Sets `undo_target`, and the variables of the options: `home`, `java_home`, `accepted` and `is_check_only`.
+read_arguments() { # ARGUMENT...
     undo_target=
     home=
     java_home=
     accepted=
     is_check_only=
-    if [ $# -gt 0 ]; then
-        shift
-    fi
     while [ $# -gt 0 ]; do
         case $1:${2:+value} in
         --home:value)
-            home=$2
+            set_home "$2"
             shift
             ;;
         --java-home:value)
+            require_command "$1" "check start"
             if ! java_home=$(cd -- "$2" 2>/dev/null && pwd); then
                 java_home=$2
             fi
             shift
             ;;
         --accept:value)
+            require_command "$1" "install undo start"
             accepted="$accepted $2"
             shift
             ;;
         --check:*)
+            require_command "$1" "install undo"
             is_check_only=yes
             ;;
         -*)
             refuse usage "\"$1\" is not an option, or its value is missing. See: sh $script help"
             ;;
         *)
-            if [ "$command" = undo ] && [ ! -d "$1/bin" ]; then
+            if [ "$command" = undo ] && [ -z "$undo_target" ] && [ ! -d "$1/bin" ]; then
                 undo_target=$1
             else
-                home=$1
+                set_home "$1"
             fi
             ;;
         esac
@@ -411,14 +426,18 @@ changes_product=
 driver_decisions=
 server=
 
-read_command_line "$@"
+command=${1:-}
 case $command in
 check | install | undo | start | stop | status)
+    shift
+    read_arguments "$@"
     load_parts
     enter_home
     "run_$command"
     ;;
 help | --help | -h)
+    shift
+    read_arguments "$@"
     print_help
     ;;
 *)

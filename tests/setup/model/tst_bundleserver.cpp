@@ -236,6 +236,25 @@ private slots:
         VERIFY_RUN(runOnHost(u"stop"_s), 2, "systemctl stop any.service [service]");
     }
 
+    void command_refuses_an_option_that_it_does_not_use()
+    {
+        QCOMPARE(installNewBundle().exitCode, 0);
+        const auto verifyRefusals = [this](const QString &commands, const QString &options) {
+            for (const QString &command : commands.split(u' '))
+                VERIFY_RUN(run(command, options.split(u' ')), 2, "[usage]");
+        };
+        verifyRefusals(u"start"_s, u"--check --accept failed-check"_s);
+        QCOMPARE(ownFile(u"starts"_s), QByteArray());
+        QCOMPARE(start().exitCode, 0);
+        verifyRefusals(u"check stop status help"_s, u"--check"_s);
+        verifyRefusals(u"check stop status help"_s, u"--accept removal"_s);
+        verifyRefusals(u"install stop status help"_s, u"--java-home /opt"_s);
+        verifyRefusals(u"undo"_s, u"all --accept removal --java-home /opt"_s);
+        verifyRefusals(u"undo"_s, u"other all --accept removal"_s);
+        verifyRefusals(u"check install start stop status"_s, u"--home /opt"_s);
+        VERIFY_RUN(run(u"status"_s), 0, "is running");
+    }
+
     void start_is_waited_for_while_its_log_advances()
     {
         setServerBehavior("for step in 1 2 3 4 5; do sleep 1; echo $step; done\n" + kStarted);
