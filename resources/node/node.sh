@@ -37,7 +37,8 @@ print_help() {
 Usage: sh node.sh COMMAND [OPTION...]
 
   check      Checks whether this host is ready for the server. It changes nothing.
-  install    Installs the files of this bundle, all or none, and keeps a backup.
+  install    Installs the files of this bundle, all or none, and keeps a backup. If the server runs, it then checks
+             whether the host is ready for a restart. So does undo.
   undo ID    Takes back the installed bundle, whose ID "status" shows.
   undo all   Gives the product its original files back.
   start      Checks the host, starts the server with its roles, and waits until it has started.
@@ -48,6 +49,7 @@ Usage: sh node.sh COMMAND [OPTION...]
   --check             With install or undo: lists the changes without making them.
   --home FOLDER       The installation folder, if it is not around this script or where the bundle expects it.
   --java-home FOLDER  With check or start: the JDK, in place of the one in the bundle and of JAVA_HOME.
+  --no-host-check     With install or undo: does not check the host.
 
 Exit codes: 0 done, 1 something is left to do, 2 refused and nothing was changed, 3 failed.
 HELP
@@ -177,6 +179,26 @@ report_bundle() {
     say "$node has the bundle $bundle_id of $bundle_time in $home."
 }
 
+# Ends "install" and "undo" with what is left to do. If the server runs, the host is checked now, so that nothing turns
+# out to be missing only after the server has stopped.
+report_next_steps() {
+    report_bundle
+    if [ -z "$server" ]; then
+        say "The server is stopped, so no restart is needed."
+        return 0
+    fi
+    if report_server; then
+        say "No restart is needed."
+    fi
+    if [ -n "$is_check_only" ] || [ -n "$skips_host_check" ]; then
+        return 0
+    fi
+    if ! check_host "$record"; then
+        end_with 1 failed-check "The files are in place, but the host is not ready for the next start. Have the" \
+            "failures above fixed before you stop the server. To check again, repeat this command."
+    fi
+}
+
 is_bundle_intact() (
     cd "$bundle" || return
     grep -q " $record\$" "$checksums" || return
@@ -202,11 +224,7 @@ run_install() {
     if [ -z "$is_check_only" ]; then
         protect_passwords
     fi
-    report_bundle
-    if [ -n "$server" ]; then
-        report_server
-    fi
-    return 0
+    report_next_steps
 }
 
 restore_newest_backup() {
@@ -264,11 +282,8 @@ run_undo() {
             if [ -z "$changes" ]; then
                 say "The bundle $undo_target is not the installed one, so nothing was taken back."
             fi
-            report_bundle
-            if [ -n "$server" ]; then
-                report_server
-            fi
-            return 0
+            report_next_steps
+            return
             ;;
         esac
     done
@@ -330,13 +345,15 @@ set_home() { # FOLDER
     home=$1
 }
 
-# Sets `undo_target`, and the variables of the options: `home`, `java_home`, `accepted` and `is_check_only`.
+# Sets `undo_target`, and the variables of the options: `home`, `java_home`, `accepted`, `is_check_only` and
+# `skips_host_check`.
 read_arguments() { # ARGUMENT...
     undo_target=
     home=
     java_home=
     accepted=
     is_check_only=
+    skips_host_check=
     while [ $# -gt 0 ]; do
         case $1:${2:+value} in
         --home:value)
@@ -358,6 +375,10 @@ read_arguments() { # ARGUMENT...
         --check:*)
             require_command "$1" "install undo"
             is_check_only=yes
+            ;;
+        --no-host-check:*)
+            require_command "$1" "install undo"
+            skips_host_check=yes
             ;;
         -*)
             refuse usage "\"$1\" is not an option, or its value is missing. See: sh $script help"

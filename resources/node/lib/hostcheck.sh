@@ -4,27 +4,42 @@
 # read_settings.
 check_host() { # RECORD
     read_settings "$1"
-    get "$1" java-home
-    java_home=${java_home:-${value:-${JAVA_HOME:-}}}
+    find_java "$1"
     find_server
     results=$(run_checks "$1")
-    say "$results"
+    if [ -n "$results" ]; then
+        say "$results"
+    fi
     case $results in
     *FAILED*) return 1 ;;
     esac
 }
 
+# Succeeds if the command takes --java-home. The others know the JDK of the next start only if the record names it.
+takes_java() {
+    [ "$command" = check ] || [ "$command" = start ]
+}
+
+# Sets `java_home`, unless the user has named it.
+find_java() { # RECORD
+    get "$1" java-home
+    java_home=${java_home:-$value}
+    if takes_java; then
+        java_home=${java_home:-${JAVA_HOME:-}}
+    fi
+}
+
 run_checks() { # RECORD
-    check_java "$1"
+    if takes_java || [ -n "$java_home" ]; then
+        check_java "$1"
+    fi
     each "$1" own-address check_address
     get "$1" own-name
     check_name "$(uname -n)" '' "$value"
     each "$1" host check_name
     each "$1" link check_link
-    if [ -z "$server" ]; then
-        check_vault
-        each "$1" port check_port
-    fi
+    check_vault
+    each "$1" port check_port
     if [ "$1" -ef "$record" ]; then # A bundle that is not installed yet may bring the jars.
         each "$1" jar check_jar
     fi
@@ -91,9 +106,27 @@ check_name() { # NAME ADDRESS SEVERITY
     esac
 }
 
-# The server starts even if one of its ports is taken. The kernel lists ports in hexadecimal, and 0A means listening.
+# Prints the ID of each user who listens on PORT. The kernel has the port in hexadecimal, in a line such as:
+#
+#   0: 00000000:24E3 00000000:0000 0A 00000000:00000000 00:00000000 00000000  1001 ...
+print_listening_users() { # PORT
+    cat /proc/net/tcp /proc/net/tcp6 2>/dev/null | awk -v port="$(printf :%04X "$1")" '
+        {
+            own_address = $2
+            is_listening = $4 == "0A"
+            user = $8
+            if (is_listening && own_address ~ port "$")
+                print user
+        }'
+}
+
+# The server starts even if one of its ports is taken. While it runs, the ports of its user count as its own.
 check_port() { # PORT
-    if grep -q -s "^ *[0-9]*: [0-9A-F]*:$(printf %04X "$1") [0:]* 0A " /proc/net/tcp /proc/net/tcp6; then
+    server_user=none
+    if [ -n "$server" ]; then
+        server_user=$(stat -c %u "/proc/${server%:*}")
+    fi
+    if print_listening_users "$1" | grep -q -v -x -e "$server_user"; then
         result FAILED port "Another program uses the port $1. Stop it, or ask for a bundle with other ports."
     fi
 }
@@ -115,10 +148,16 @@ check_jar() { # FOLDER PATTERN NAME
     fi
 }
 
+# The server deletes password-tmp when it has read it, so a running server is expected to lack it.
 check_vault() {
-    if lacks_vault_password; then
-        result FAILED vault "Secure Vault needs the keystore's password in $server_home/password-tmp."
+    if ! lacks_vault_password; then
+        return 0
     fi
+    severity=FAILED
+    if [ -n "$server" ]; then
+        severity=warning
+    fi
+    result "$severity" vault "Secure Vault needs the keystore's password in $server_home/password-tmp for a start."
 }
 
 # Succeeds if HOST accepts a connection.

@@ -309,7 +309,7 @@ report_server() {
     if [ "$noted_need" = all ]; then
         say "A restart is open: the server runs with earlier files. Stop all nodes before you start any."
     else
-        say "A restart is open: the server runs with earlier files. Restart one node at a time."
+        say "A restart is open: the server runs with earlier files. UPDATE.txt has the steps."
     fi
     return 1
 }
@@ -323,7 +323,11 @@ start_server() {
         refuse service "This server is a service. Root must run: systemctl start $unit"
     fi
     if ! check_host "$record"; then
-        object failed-check "The host is not ready. Fix what has failed above."
+        if has_run "$home"; then
+            say "The server has run before, so it is started despite the failures above. Have them fixed."
+        else
+            object failed-check "The host is not ready. Fix what has failed above."
+        fi
     fi
     object_to_early_start
     refuse_if_objected

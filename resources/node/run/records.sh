@@ -38,6 +38,7 @@ run_node_script() { # SCRIPT ARGUMENT...
         removal ${is_forced:+edited-file}; do
         set -- "$@" --accept "$risk"
     done
+    [ "$2" = start ] || set -- "$@" --no-host-check # A run checks the host itself, if it is meant to.
     node_errors=$(sh "$@" --home "$home" ${is_check_only:+--check} 2>&1 >/dev/null 3<&-) && return
     node_status=$?
     say "$node_errors" | awk '

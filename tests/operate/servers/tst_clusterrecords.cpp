@@ -51,7 +51,7 @@ class TestClusterRecords : public QObject, private test::PlanLawFixture {
         DAS_RUN_STEP(runScript(u"rm -rf out"_s));
         DAS_RUN_STEP(runCommand(u"bundle --out "_s + m_pair->path(u"out"_s)));
         runScript(u"for node in %1; do unzip -q out/$node.zip -d out/$node; "
-                  "sh out/$node/das-setup/node.sh install; done"_s.arg(nodes));
+                  "sh out/$node/das-setup/node.sh install --no-host-check; done"_s.arg(nodes));
     }
 
 private slots:

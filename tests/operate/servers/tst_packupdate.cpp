@@ -81,7 +81,7 @@ CliRun installBundle(const test::LocalPair &pair)
 {
     verify(pair.run(u"bundle"_s, {u"--out"_s, pair.path(u"zips"_s)}));
     return runShell(u"cd \"$1\"; unzip -qo zips/node1.zip -d bundle\n"
-                    "sh bundle/das-setup/node.sh install"_s,
+                    "sh bundle/das-setup/node.sh install --no-host-check"_s,
                     {pair.path({})});
 }
 

@@ -155,7 +155,7 @@ class TestRandomSequences : public QObject {
     {
         return runShell(u"exec setpriv --reuid daemon --regid daemon --clear-groups sh \"$@\""_s,
                         QStringList{folder + u"/das-setup/node.sh"_s} + arguments +
-                            QStringList{u"--home"_s, node(index).home});
+                            QStringList{u"--no-host-check"_s, u"--home"_s, node(index).home});
     }
 
     /// Returns all files of both nodes that a refusal must leave alone, with their modes and times.

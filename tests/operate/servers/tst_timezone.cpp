@@ -75,7 +75,7 @@ class TestTimeZone : public QObject, private test::PlanLawFixture {
         DAS_RUN_STEP(runScript(u"rm -rf out && mv node1 away"_s));
         DAS_RUN_STEP(runCommand(u"bundle --out "_s + m_pair->path(u"out"_s)));
         runScript(u"mv away node1 && unzip -q out/node1.zip -d out/x && "
-                  "sh out/x/das-setup/node.sh install node1"_s);
+                  "sh out/x/das-setup/node.sh install node1 --no-host-check"_s);
     }
 
 private slots:

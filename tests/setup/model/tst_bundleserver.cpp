@@ -41,7 +41,7 @@ class TestBundleServer : public QObject {
     ScriptRun installNewBundle() const
     {
         m_fixture->regenerateBundle();
-        return run(u"install"_s);
+        return run(u"install"_s, {u"--no-host-check"_s});
     }
 
     void createOwnFile(const QString &path, const QByteArray &bytes) const
@@ -146,7 +146,8 @@ private slots:
         VERIFY_RUN(installNewBundle(), 0, "A restart is open");
         VERIFY_RUN(run(u"status"_s), 1, "A restart is open");
         VERIFY_RUN(start(), 1, "A restart is open");
-        VERIFY_RUN(run(u"undo"_s, {m_fixture->bundleId}), 0, "is running with these files");
+        VERIFY_RUN(run(u"undo"_s, {m_fixture->bundleId, u"--no-host-check"_s}), 0,
+                   "No restart is needed");
         VERIFY_RUN(run(u"status"_s), 0, "is running with these files");
         QCOMPARE(ownFile(u"starts"_s).count('\n'), 1);
 
@@ -236,6 +237,48 @@ private slots:
         VERIFY_RUN(runOnHost(u"stop"_s), 2, "systemctl stop any.service [service]");
     }
 
+    void host_is_checked_before_the_stop_and_does_not_keep_the_server_down()
+    {
+        const QString link = m_fixture->folder.filePath(u"link"_s);
+        m_fixture->plan.spark.symbolicLink = link;
+        QCOMPARE(installNewBundle().exitCode, 0);
+        QCOMPARE(start().exitCode, 0);
+
+        QTcpServer programOfRoot;
+        QVERIFY(programOfRoot.listen());
+        m_fixture->node.port = programOfRoot.serverPort();
+        m_fixture->plan.hosts = {{u"localhost."_s, u"192.0.2.2"_s}};
+        m_fixture->changes.files.first().after = "later";
+        m_fixture->regenerateBundle();
+        const QByteArray jdk = qgetenv("JAVA_HOME");
+        qunsetenv("JAVA_HOME");
+        const ScriptRun installation = run(u"install"_s);
+        VERIFY_RUN(installation, 1, "Root must");
+        VERIFY_RUN(installation, 1, u"uses the port %1"_s.arg(programOfRoot.serverPort()));
+        VERIFY_RUN(installation, 1, "before you stop the server");
+        QVERIFY2(!installation.mentions("[java]"), qPrintable(installation.output));
+        QCOMPARE(ownFile(m_fixture->carbonXmlPath), "later");
+
+        QCOMPARE(run(u"stop"_s).exitCode, 0);
+        VERIFY_RUN(run(u"start"_s, {u"--java-home"_s, QString::fromUtf8(jdk)}), 0,
+                   "started despite the failures");
+        QCOMPARE(ownFile(u"starts"_s).count('\n'), 2);
+        VERIFY_RUN(run(u"undo"_s, {m_fixture->bundleId}), 1, "[link]");
+    }
+
+    void ports_of_the_running_server_are_not_reported_as_taken()
+    {
+        QTcpServer portOfServer;
+        QVERIFY(portOfServer.listen());
+        m_fixture->node.port = portOfServer.serverPort();
+        const test::StandInServer server(m_fixture->home);
+        m_fixture->regenerateBundle();
+        const ScriptRun installation = run(u"install"_s);
+        QVERIFY2(installation.mentions("[address]") &&
+                     !installation.mentions(u"port %1"_s.arg(portOfServer.serverPort())),
+                 qPrintable(installation.output));
+    }
+
     void command_refuses_an_option_that_it_does_not_use()
     {
         QCOMPARE(installNewBundle().exitCode, 0);
@@ -248,6 +291,7 @@ private slots:
         QCOMPARE(start().exitCode, 0);
         verifyRefusals(u"check stop status help"_s, u"--check"_s);
         verifyRefusals(u"check stop status help"_s, u"--accept removal"_s);
+        verifyRefusals(u"check start stop status help"_s, u"--no-host-check"_s);
         verifyRefusals(u"install stop status help"_s, u"--java-home /opt"_s);
         verifyRefusals(u"undo"_s, u"all --accept removal --java-home /opt"_s);
         verifyRefusals(u"undo"_s, u"other all --accept removal"_s);
