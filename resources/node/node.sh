@@ -41,7 +41,7 @@ Usage: sh node.sh COMMAND [OPTION...]
              whether the host is ready for a restart. So does undo.
   undo ID    Takes back the installed bundle, whose ID "status" shows.
   undo all   Gives the product its original files back.
-  start      Checks the host, starts the server with its roles, and waits until it has started.
+  start      Checks the host, lets an earlier node go first, starts the server, and waits until it has started.
   stop       Stops the server, and waits until it has ended.
   status     Shows the installed bundle, whether the server runs, and whether it must restart.
 
@@ -78,12 +78,19 @@ fail() { # ID MESSAGE...
     end_with 3 "$@"
 }
 
+is_accepted() { # ID
+    case "$accepted " in
+    *" $1 "*) return 0 ;;
+    *) return 1 ;;
+    esac
+}
+
 # Reports a risk, unless the user has accepted it. The command goes on, so that all risks are reported together.
 # Adds the option that accepts the risk to `objections`.
 object() { # ID MESSAGE...
-    case "$accepted " in
-    *" $1 "*) return 0 ;;
-    esac
+    if is_accepted "$1"; then
+        return 0
+    fi
     case "$objections " in
     *" $1 "*) ;;
     *) objections="$objections --accept $1" ;;
@@ -293,8 +300,12 @@ run_undo() {
 run_start() {
     take_lock
     read_settings "$record"
-    find_first_synchronization
     find_server
+    if [ -z "$server" ]; then
+        prepare_start
+        find_server # Somebody may have started it while this command waited.
+    fi
+    find_first_synchronization
     if [ -n "$server" ]; then
         # The start of a server that runs already may be in the log of an earlier day.
         wait_until_ready 0 started

@@ -316,21 +316,69 @@ report_server() {
 
 # ---- Starting the server ---------------------------------------------------------------------------------------------
 
-# Starts the server, and waits until it does its work.
-start_server() {
+# Refuses if the server must not start, and otherwise waits for its turn. Sets the variables of check_host.
+prepare_start() {
     find_unit ''
     if [ -n "$unit" ]; then
         refuse service "This server is a service. Root must run: systemctl start $unit"
     fi
-    if ! check_host "$record"; then
-        if has_run "$home"; then
+    if has_run "$home"; then
+        if ! check_host "$record"; then
             say "The server has run before, so it is started despite the failures above. Have them fixed."
-        else
-            object failed-check "The host is not ready. Fix what has failed above."
         fi
+        wait_for_earlier_node
+        return 0
     fi
-    object_to_early_start
+    if ! check_host "$record"; then
+        object failed-check "The host is not ready. Fix what has failed above."
+    fi
+    if ! may_start_now; then
+        # Two servers that fill an empty user database at the same time break each other's start.
+        object start-order "This is the first start of $node. Wait until $earlier_nodes runs; see START-HERE.txt."
+    fi
     refuse_if_objected
+}
+
+# Adds a node to the text `earlier_nodes`, and sets `is_cluster_up` if its cluster port responds.
+probe_earlier_node() { # HOST PORT NAME
+    earlier_nodes="$earlier_nodes${earlier_nodes:+ or }$3 ($1:$2)"
+    if [ -z "$is_cluster_up" ] && connect "$1" "$2"; then
+        is_cluster_up=yes
+    fi
+}
+
+# Succeeds if this node starts first, if the user overrides the order, or if the cluster port of an earlier node
+# responds. That port opens early in a start, whose end may need this node. Sets `earlier_nodes` to their names.
+may_start_now() {
+    if is_accepted start-order; then
+        return 0
+    fi
+    earlier_nodes=
+    is_cluster_up=
+    each "$record" after probe_earlier_node
+    [ -z "$earlier_nodes" ] || [ -n "$is_cluster_up" ]
+}
+
+# After all nodes were stopped, the one that starts first becomes the active receiver, which the publishers prefer. The
+# wait ends after $timeout seconds, so that a node also starts if the earlier ones are gone.
+wait_for_earlier_node() {
+    if may_start_now; then
+        return 0
+    fi
+    say "Waiting up to $timeout s for $earlier_nodes to go first." \
+        "To start at once, press Ctrl-C, and repeat the command with: --accept start-order"
+    deadline=$(($(date +%s) + timeout))
+    until may_start_now; do
+        if [ "$(date +%s)" -ge "$deadline" ]; then
+            say "$earlier_nodes has not responded, so $node starts first."
+            return 0
+        fi
+        sleep 1
+    done
+}
+
+# Starts the server, and waits until it does its work.
+start_server() {
     protect_passwords
     if [ "$synchronization" = checkout ]; then
         # The server would deploy its own applications while its first checkout replaces their folders.
@@ -342,27 +390,6 @@ start_server() {
     fi
     say "Waiting for the server to start. Its log is $home/$log."
     wait_until_ready "$log_size" starting
-}
-
-# Adds a node to the text `earlier_nodes`, and sets `is_cluster_up` if its cluster port responds.
-probe_earlier_node() { # HOST PORT NAME
-    earlier_nodes="$earlier_nodes${earlier_nodes:+ or }$3 ($1:$2)"
-    if [ -z "$is_cluster_up" ] && connect "$1" "$2"; then
-        is_cluster_up=yes
-    fi
-}
-
-# Two servers that fill an empty user database at the same time break each other's start.
-object_to_early_start() {
-    if has_run "$home"; then
-        return 0
-    fi
-    earlier_nodes=
-    is_cluster_up=
-    each "$record" after probe_earlier_node
-    if [ -n "$earlier_nodes" ] && [ -z "$is_cluster_up" ]; then
-        object start-order "This is the first start of $node. Wait until $earlier_nodes runs; see START-HERE.txt."
-    fi
 }
 
 # Runs the launcher with the options and the address for Spark that the line "start" of the record has.

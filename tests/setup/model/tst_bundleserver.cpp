@@ -351,9 +351,46 @@ private slots:
         addFirstNode(firstNode.serverPort());
         QCOMPARE(installNewBundle().exitCode, 0);
         VERIFY_RUN(start(), 0, "is running");
+    }
+
+    void later_start_waits_until_the_port_of_an_earlier_node_is_open()
+    {
+        QFETCH_GLOBAL(const QStringList, shell);
+        QTcpServer firstNode;
+        QVERIFY(firstNode.listen());
+        const quint16 port = firstNode.serverPort();
+        firstNode.close();
+        addFirstNode(port);
+        m_fixture->plan.ssh.timeoutSeconds = 600;
+        createOwnFile(u"repository/logs/wso2carbon.log"_s, {});
+        setServerBehavior("exit 1\n"); // The command ends as soon as it has launched this server.
+        QCOMPARE(installNewBundle().exitCode, 0);
+        QProcess command;
+        command.setChildProcessModifier(
+            [] { BundleScriptFixture::becomeUser(BundleScriptFixture::kInstallationOwnerUid); });
+        command.start(shell.first(), shell.mid(1) + m_fixture->arguments(u"start"_s));
+        QByteArray output;
+        while (!output.contains("Waiting up to 600 s for first")) {
+            QVERIFY2(command.waitForReadyRead(-1), output.constData());
+            output += command.readAll();
+        }
+        QCOMPARE(ownFile(u"starts"_s), QByteArray());
+        QVERIFY(firstNode.listen(QHostAddress::Any, port));
+        QVERIFY(command.waitForFinished(-1));
+        QVERIFY(!command.readAll().contains("has not responded"));
+        QCOMPARE(ownFile(u"starts"_s).count('\n'), 1);
+    }
+
+    void node_whose_partner_is_gone_is_started()
+    {
+        addFirstNode(1);
+        createOwnFile(u"repository/logs/wso2carbon.log"_s, {});
+        QCOMPARE(installNewBundle().exitCode, 0);
+        VERIFY_RUN(run(u"start"_s), 0, "first (127.0.0.1:1) has not responded");
         QCOMPARE(run(u"stop"_s).exitCode, 0);
-        firstNode.close(); // The order matters only once.
-        VERIFY_RUN(start(), 0, "is running");
+        const ScriptRun startAtOnce = run(u"start"_s, {u"--accept"_s, u"start-order"_s});
+        VERIFY_RUN(startAtOnce, 0, "is running");
+        QVERIFY2(!startAtOnce.mentions("to go first"), qPrintable(startAtOnce.output));
     }
 
     void applications_are_held_back_until_the_first_checkout()
