@@ -294,7 +294,10 @@ run_undo() {
             ;;
         esac
     done
-    say "No bundle is installed in $home.${server:+ The server still runs with the earlier files, so stop it.}"
+    say "No bundle is installed in $home."
+    if [ -n "$server" ]; then # This script is gone, so it cannot stop the server any more.
+        say "The server still runs with the earlier files. $(print_stop_advice)"
+    fi
 }
 
 run_start() {

@@ -440,8 +440,9 @@ object_to_wrong_bundle() {
 }
 
 object_to_removal() {
-    object removal "This gives $node the files that it had before its first bundle, and deletes the passwords and the" \
-        "key that the bundles have brought. A node that was set up from the product pack leaves its cluster."
+    object removal "This gives $node the files that it had before its first bundle, and deletes node.sh and any" \
+        "password or key that a bundle has brought. A node that was set up from the product pack leaves its" \
+        "cluster.${server:+ The server runs, so stop it first, with: sh $script stop}"
 }
 
 # Succeeds if the file of the present change has more passwords in Secure Vault than its replacement.

@@ -564,6 +564,15 @@ is_run_by_systemd() {
     fi
 }
 
+# Prints how to stop the running server without this script. The caller must have called find_unit.
+print_stop_advice() {
+    if is_run_by_systemd; then
+        say "To stop it, root must run: systemctl stop $unit"
+    else
+        say "To stop it, run: kill ${server%:*}"
+    fi
+}
+
 # Tells the server to stop, and waits until its process has ended. That is killed only after the server has shut down.
 stop_server() {
     find_server

@@ -279,6 +279,17 @@ private slots:
                  qPrintable(installation.output));
     }
 
+    void undo_that_deletes_the_script_says_how_to_stop_the_server()
+    {
+        QCOMPARE(installNewBundle().exitCode, 0);
+        m_fixture->bundle = m_fixture->home;
+        const test::StandInServer server(m_fixture->home);
+        VERIFY_RUN(run(u"undo"_s, {u"all"_s}), 2,
+                   u"sh %1 stop [removal]"_s.arg(m_fixture->script()));
+        VERIFY_RUN(run(u"undo"_s, {u"all"_s, u"--accept"_s, u"removal"_s}), 0,
+                   u"To stop it, run: kill %1\n"_s.arg(server.process()));
+    }
+
     void command_refuses_an_option_that_it_does_not_use()
     {
         QCOMPARE(installNewBundle().exitCode, 0);
