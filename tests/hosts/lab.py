@@ -257,7 +257,9 @@ class Lab:
     def command_line(self, command, plan, *options):
         """Returns the words of a das-setup command that signs in as "admin", with the owner "wso2"."""
         words = [self.program, command, str(plan), *self.common_options]
-        return [*words, '--no-databases', *options] if command in ('deploy', 'undo') else [*words, *options]
+        if command in ('deploy', 'undo') and not {'--check', '--list'} & set(options):
+            words.append('--no-databases')
+        return [*words, *options]
 
     def run_setup(self, command, plan, *options, typed_password=None):
         """Runs a command_line(), and returns a CompletedProcess with all output in `stdout`.

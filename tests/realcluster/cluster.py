@@ -179,7 +179,10 @@ class Cluster:
         return command, self.save_plan(), '--user', 'root', '--owner', self.owner, '--new-keys', *confirmation
 
     def deploy(self, *options, exit_code=0, command='deploy'):
-        return self.das_setup(*self.deploy_arguments(command), *options, exit_code=exit_code)
+        arguments = self.deploy_arguments(command)
+        if '--check' in options:
+            arguments = [word for word in arguments if word != '--yes']
+        return self.das_setup(*arguments, *options, exit_code=exit_code)
 
     def status_arguments(self):
         return 'status', self.plan_file, '--json', '--user', 'root', '--owner', self.owner

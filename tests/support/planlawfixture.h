@@ -82,14 +82,16 @@ protected:
         if (!writeFile(planFile, planToJson(m_plan), kPublicFileMode))
             qFatal("The plan cannot be saved.");
         QStringList arguments = command.split(u' ') << planFile;
-        if (person == Person::Author)
+        if (person == Person::Author && !command.startsWith("undo --local"_L1))
             arguments += {u"--secrets"_s, m_pair->path(u"passwords.json"_s)};
         if (command.startsWith("deploy"_L1))
-            arguments += m_isOverSsh
-                             ? u"--no-databases --skip-host-checks --accept root"_s.split(u' ')
-                             : QStringList(u"--local"_s);
-        if (command.startsWith("deploy"_L1))
+            arguments += m_isOverSsh ? u"--no-databases --skip-host-checks"_s.split(u' ')
+                                     : QStringList(u"--local"_s);
+        if (command.startsWith("deploy"_L1) && !command.contains("--dry-run"_L1)) {
             arguments += u"--accept registry-loss --accept data-left-behind"_s.split(u' ');
+            if (m_isOverSsh)
+                arguments += {u"--accept"_s, u"root"_s};
+        }
         return runCliCommand(arguments);
     }
 

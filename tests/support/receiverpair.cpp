@@ -78,6 +78,9 @@ void ReceiverPair::savePlan() const
 CliRun ReceiverPair::run(const QString &command, const QStringList &options) const
 {
     savePlan();
+    if (options.contains("--dry-run"_L1))
+        return runWithSavedPlan(command, QStringList{u"--no-databases"_s, u"--skip-host-checks"_s} +
+                                             options);
     // The servers run as the user of the test, who may be root.
     const QStringList deployOptions =
         command == "deploy"_L1 ? QStringList{u"--accept"_s, u"root"_s, u"--skip-host-checks"_s}

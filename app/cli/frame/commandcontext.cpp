@@ -208,21 +208,14 @@ bool rejectOptions(const QStringList &options, const QString &conflictingOption,
     return !given.isEmpty();
 }
 
-void warnOfIgnoredOptions(const QStringList &options, const QString &reason,
-                          const CommandContext &context)
+bool rejectOptionsWithout(const QStringList &options, const QString &missingOption,
+                          CommandContext &context)
 {
-    if (const QStringList given = context.givenOptions(options); !given.isEmpty())
-        context.printMessageRows({{severityName(Severity::Warning), given.join(u", "_s), reason}});
-}
-
-QString noEffectWith(const QString &option)
-{
-    return Text::tr("This has no effect with %1").arg(option);
-}
-
-QString noEffectWithout(const QString &option)
-{
-    return Text::tr("This has no effect without %1").arg(option);
+    const QStringList given = context.givenOptions(options);
+    if (!given.isEmpty())
+        context.reportError(
+            ExitUsage, {Text::tr("%1 can only be used with %2").arg(given.first(), missingOption)});
+    return !given.isEmpty();
 }
 
 std::optional<DeploymentInput> loadPlan(const QString &file, CommandContext &context)

@@ -91,12 +91,10 @@ struct CommandContext {
 bool rejectOptions(const QStringList &options, const QString &conflictingOption,
                    CommandContext &context);
 
-/// Prints a warning with `reason` if any of `options` was given, and lets the command continue.
-void warnOfIgnoredOptions(const QStringList &options, const QString &reason,
-                          const CommandContext &context);
-/// These functions return the usual reasons for warnOfIgnoredOptions().
-QString noEffectWith(const QString &option);
-QString noEffectWithout(const QString &option);
+/// Reports a usage error and returns true if one of `options` was given, because they are used only
+/// together with `missingOption`.
+bool rejectOptionsWithout(const QStringList &options, const QString &missingOption,
+                          CommandContext &context);
 
 /// Reads a plan file and makes its relative paths absolute. Passwords are not loaded. If the plan's
 /// product is not supported, DeploymentInput::profile is nullptr.

@@ -139,8 +139,8 @@ void runImport(CommandContext &context)
         else
             paths += installationFoldersIn(location);
     }
-    if (addresses.isEmpty())
-        warnOfUnusedSsh({u"--yes"_s, u"--new-keys"_s}, context);
+    if (addresses.isEmpty() && rejectOptionsForSsh({u"--yes"_s, u"--new-keys"_s}, context))
+        return;
     const QString planPath = context.text(u"--out"_s);
     const std::optional<ImportedCluster> imported = addresses.isEmpty()
                                                         ? importFromPaths(paths, context)

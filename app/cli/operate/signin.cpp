@@ -30,9 +30,13 @@ QStringList sshOptionNames()
     return {u"--user"_s, u"--owner"_s, u"--new-keys"_s};
 }
 
-void warnOfUnusedSsh(const QStringList &options, const CommandContext &context)
+bool rejectOptionsForSsh(const QStringList &options, CommandContext &context)
 {
-    warnOfIgnoredOptions(options, Text::tr("This has no effect, because SSH is not used"), context);
+    const QStringList given = context.givenOptions(options);
+    if (!given.isEmpty())
+        context.reportError(ExitUsage,
+                            {Text::tr("Remove %1, because SSH is not used").arg(given.first())});
+    return !given.isEmpty();
 }
 
 Result<SshAccess> sshAccessFromPlan(const ClusterPlan &plan, const CommandContext &context)

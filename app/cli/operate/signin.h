@@ -13,8 +13,9 @@ CommandOption trustNewHostKeysOption();
 /// Returns the options that say how to sign in to the hosts.
 QList<CommandOption> sshOptions();
 QStringList sshOptionNames();
-/// Warns that the given ones of `options` have no effect, because the command does not use SSH.
-void warnOfUnusedSsh(const QStringList &options, const CommandContext &context);
+/// Reports a usage error and returns true if one of `options` was given, because the command does
+/// not use SSH with these arguments.
+bool rejectOptionsForSsh(const QStringList &options, CommandContext &context);
 
 /// Returns the plan's SSH settings, overridden by the command line options. Fails if the secrets
 /// file cannot be used.

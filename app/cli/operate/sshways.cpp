@@ -78,17 +78,19 @@ void deployOrCheckHosts(CommandContext &context)
 {
     const bool isLocal = context.hasFlag(u"--local"_s);
     if (context.hasFlag(u"--check"_s)) {
-        warnOfIgnoredOptions(
-            QStringList{u"--yes"_s, u"--accept"_s, u"--take-over"_s, u"--give-up"_s} +
-                kRolloutFlags,
-            noEffectWith(u"--check"_s), context);
+        const QStringList optionsForChanges{u"--yes"_s, u"--accept"_s, u"--take-over"_s,
+                                            u"--give-up"_s};
+        if (rejectOptions(optionsForChanges + kRolloutFlags, u"--check"_s, context))
+            return;
         if (const std::optional<DeploymentInput> input = loadInputForHosts(isLocal, context))
             runOnHosts(*input, HostOperation::Check, {.isLocal = isLocal}, context);
         return;
     }
-    const DeploymentKind kind = deploymentOrDryRun(context);
+    const std::optional<DeploymentKind> kind = deploymentOrDryRun(context);
+    if (!kind)
+        return;
     if (const std::optional<DeploymentInput> input = loadInputForHosts(isLocal, context))
-        runOnHosts(*input, kind, {.isLocal = isLocal}, context);
+        runOnHosts(*input, *kind, {.isLocal = isLocal}, context);
 }
 
 bool shouldAskNodes(const ClusterPlan &plan, const CommandContext &context)
@@ -104,8 +106,9 @@ void diffInEitherWay(CommandContext &context)
     if (!input)
         return;
     if (!shouldAskNodes(input->plan, context)) {
-        warnOfUnusedSsh(sshOptionNames(), context);
-        return compareOnThisComputer(*input, context);
+        if (!rejectOptionsForSsh(sshOptionNames(), context))
+            compareOnThisComputer(*input, context);
+        return;
     }
     if (!requireValidPlan(*input, context))
         return;
@@ -174,9 +177,8 @@ void undoInEitherWay(CommandContext &context)
     const bool hasPlan = namesPlanFile(context);
     if (hasPlan && !context.hasFlag(u"--local"_s))
         return undoOverSsh(context);
-    warnOfUnusedSsh({u"--secrets"_s}, context);
-    if (!rejectOptions(kRolloutFlags + sshOptionNames(), hasPlan ? u"--local"_s : u"FOLDER"_s,
-                       context))
+    if (!rejectOptions(kRolloutFlags + sshOptionNames() << u"--secrets"_s,
+                       hasPlan ? u"--local"_s : u"FOLDER"_s, context))
         undoInFolders(context);
 }
 

@@ -236,21 +236,22 @@ void sendTestEventAndPrintStatus(const ClusterDiagnosis &diagnosis, ClusterMonit
         context.exitCode = ExitIssuesFound;
 }
 
-void warnOfIgnoredStatusOptions(const CommandContext &context)
+/// Reports an option that the chosen kind of status does not use. Returns true if it did.
+bool rejectStatusOptions(CommandContext &context)
 {
-    if (!context.hasFlag(u"--event"_s))
-        warnOfIgnoredOptions({u"--yes"_s}, noEffectWithout(u"--event"_s), context);
-    if (!context.text(u"--logs"_s).isEmpty())
-        warnOfIgnoredOptions(sshOptionNames() << u"--secrets"_s, noEffectWith(u"--logs"_s),
-                             context);
+    const QStringList modes = context.givenOptions({u"--watch"_s, u"--event"_s, u"--logs"_s});
+    if (modes.size() > 1)
+        return rejectOptions({modes[0]}, modes[1], context);
+    if (!modes.contains("--event"_L1) && rejectOptionsWithout({u"--yes"_s}, u"--event"_s, context))
+        return true;
+    return modes.contains("--logs"_L1) &&
+           rejectOptions(sshOptionNames() << u"--secrets"_s, u"--logs"_s, context);
 }
 
 void runStatus(CommandContext &context)
 {
-    const QStringList modes = context.givenOptions({u"--watch"_s, u"--event"_s, u"--logs"_s});
-    if (modes.size() > 1 && rejectOptions({modes[0]}, modes[1], context))
+    if (rejectStatusOptions(context))
         return;
-    warnOfIgnoredStatusOptions(context);
     std::optional<DeploymentInput> input = loadNonEmptyPlan(context);
     if (!input)
         return;

@@ -89,8 +89,8 @@ void runDatabases(CommandContext &context)
         return;
     if (context.hasFlag(u"--create"_s))
         return createDatabases(*input, context);
-    warnOfIgnoredOptions({u"--tables"_s, u"--secrets"_s}, noEffectWithout(u"--create"_s), context);
-    context.printMultilineText(createDatabasesSql(*input->profile, input->plan));
+    if (!rejectOptionsWithout({u"--tables"_s, u"--secrets"_s}, u"--create"_s, context))
+        context.printMultilineText(createDatabasesSql(*input->profile, input->plan));
 }
 
 } // namespace

@@ -31,7 +31,10 @@ std::optional<Readiness> prepareLocalFolders(const DeploymentInput &input, Comma
 /// Implements `deploy --local`. Any other way is an extension of the command.
 void runDeploy(CommandContext &context)
 {
-    RunRequest request{.kind = deploymentOrDryRun(context)};
+    const std::optional<DeploymentKind> kind = deploymentOrDryRun(context);
+    if (!kind)
+        return;
+    RunRequest request{.kind = *kind};
     std::optional<DeploymentInput> input = loadValidPlan(context);
     if (!input || !requireKnownNode(*input, context) || !requireFolders(*input, context) ||
         !loadStoredSecrets(*input, context))
@@ -48,11 +51,16 @@ void runDeploy(CommandContext &context)
 
 } // namespace
 
-DeploymentKind deploymentOrDryRun(const CommandContext &context)
+std::optional<DeploymentKind> deploymentOrDryRun(CommandContext &context)
 {
     if (!context.hasFlag(u"--dry-run"_s))
         return DeploymentKind::Deploy;
-    warnOfIgnoredOptions({u"--accept"_s, u"--take-over"_s}, noEffectWith(u"--dry-run"_s), context);
+    QStringList unusedOptions{u"--accept"_s, u"--take-over"_s};
+    // Over SSH, --yes lets a dry run sign in to a host that has left the plan.
+    if (context.hasFlag(u"--local"_s))
+        unusedOptions.append(u"--yes"_s);
+    if (rejectOptions(unusedOptions, u"--dry-run"_s, context))
+        return std::nullopt;
     return DeploymentKind::DryRun;
 }
 

@@ -8,8 +8,9 @@
 
 namespace das {
 
-/// Returns the kind of run that --dry-run selects, and warns of the options that it ignores.
-DeploymentKind deploymentOrDryRun(const CommandContext &context);
+/// Returns the kind of run that --dry-run selects. Reports a usage error and returns
+/// std::nullopt if a dry run got an option that only a deployment uses.
+std::optional<DeploymentKind> deploymentOrDryRun(CommandContext &context);
 /// Returns true if each selected node has an installation folder in the plan.
 bool requireFolders(const DeploymentInput &input, CommandContext &context);
 

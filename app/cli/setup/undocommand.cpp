@@ -122,11 +122,9 @@ bool checkUndoOptions(const QStringList &furtherRunOptions, CommandContext &cont
 {
     if (rejectOptionsThatDoNotApply(context))
         return false;
-    for (const QString &task : context.givenOptions({u"--list"_s, u"--remove-restored"_s}))
-        warnOfIgnoredOptions(QStringList{u"--yes"_s, u"--accept"_s, u"--take-over"_s} +
-                                 furtherRunOptions,
-                             noEffectWith(task), context);
-    return true;
+    const QString task = context.givenOptions({u"--list"_s, u"--remove-restored"_s}).value(0);
+    const QStringList runOptions{u"--yes"_s, u"--accept"_s, u"--take-over"_s};
+    return task.isEmpty() || !rejectOptions(runOptions + furtherRunOptions, task, context);
 }
 
 void undoInFolders(CommandContext &context)

@@ -89,15 +89,15 @@ private slots:
             QTest::newRow(commandLine)
                 << QString::fromUtf8(commandLine) << QString::fromUtf8(message);
         };
-        addRow("databases --tables", "--tables  This has no effect without --create");
-        addRow("status --yes --logs node1=none", "--yes  This has no effect without --event");
-        addRow("status --user admin --logs node1=none", "--user  This has no effect with --logs");
-        addRow("deploy --check --yes --give-up",
-               "--yes, --give-up  This has no effect with --check");
-        addRow("deploy --dry-run --take-over", "--take-over  This has no effect with --dry-run");
-        addRow("undo --local --list --yes", "--yes  This has no effect with --list");
-        addRow("diff --offline --user admin",
-               "--user  This has no effect, because SSH is not used");
+        addRow("databases --tables", "--tables can only be used with --create");
+        addRow("status --yes --logs node1=none", "--yes can only be used with --event");
+        addRow("status --user admin --logs node1=none", "--user cannot be used with --logs");
+        addRow("deploy --check --give-up", "--give-up cannot be used with --check");
+        addRow("deploy --dry-run --take-over", "--take-over cannot be used with --dry-run");
+        addRow("deploy --local --dry-run --yes", "--yes cannot be used with --dry-run");
+        addRow("undo --local --list --yes", "--yes cannot be used with --list");
+        addRow("undo --local --secrets none.json", "--secrets cannot be used with --local");
+        addRow("diff --offline --user admin", "Remove --user, because SSH is not used");
         addRow("check --secrets none.json", "none.json: ");
         addRow("diagram --out cluster.png", "cannot create a .png file");
         addRow("reindex --since tomorrow", "--since: tomorrow is not valid");

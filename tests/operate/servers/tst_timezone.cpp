@@ -207,8 +207,8 @@ private slots:
             return result.out + result.err;
         };
         const auto hostCheck = [this] {
-            const test::CliRun result = test::runCliCommand(
-                {u"deploy"_s, m_pair->path(u"pair.dasplan"_s), u"--check"_s, u"--yes"_s});
+            const test::CliRun result =
+                test::runCliCommand({u"deploy"_s, m_pair->path(u"pair.dasplan"_s), u"--check"_s});
             return (result.out + result.err).simplified();
         };
         DAS_RUN_STEP(setHostZones("UTC", "Etc/UTC"));

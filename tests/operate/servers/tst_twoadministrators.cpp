@@ -91,8 +91,10 @@ class TestTwoAdministrators : public QObject {
     {
         m_cluster.createFile(desk.planFile, planToJson(desk.plan));
         qputenv(kDatabasePasswordVariable, desk.databasePassword);
-        return test::runCliCommand(QStringList{command, m_cluster.path(desk.planFile)} +
-                                   m_cluster.optionsFor(command) + options);
+        return test::runCliCommand(
+            QStringList{command, m_cluster.path(desk.planFile)} +
+            (options.contains("--list"_L1) ? QStringList() : m_cluster.optionsFor(command)) +
+            options);
     }
 
     ClusterPlan readPlan(const QString &name) const

@@ -582,7 +582,9 @@ private:
         QStringList arguments{u"undo"_s};
         for (const NodePlan &node : m_plan.nodes)
             arguments.append(node.home);
-        return runCliCommand(arguments + options << kAcceptRemoval);
+        if (!options.contains("--list"_L1) && !options.contains("--remove-restored"_L1))
+            arguments.append(kAcceptRemoval);
+        return runCliCommand(arguments + options);
     }
 
     QStringList backupFolders(const QString &node, const QString &pattern = u"1*"_s) const
