@@ -167,10 +167,14 @@ QStringList passwordNamesOfFurtherUsers(const ClusterPlan &plan)
 }
 
 /// Obtains the WSO2 administrator's password when none is stored. For a new cluster, generates a
-/// password. If the cluster already has one, prompts the user for it, and fails if none is entered.
-Result<QString> obtainAdminPassword(bool mayGenerate, const CommandContext &context)
+/// password. If the cluster already has one, or if the other nodes may get theirs on another
+/// computer, prompts the user for it, and fails if none is entered.
+Result<QString> obtainAdminPassword(const ClusterPlan &plan, bool isFirstPassword,
+                                    const CommandContext &context)
 {
-    if (mayGenerate)
+    const bool coversAllNodes = std::ranges::all_of(
+        plan.nodes, [&context](const NodePlan &node) { return context.selectsNode(node.id); });
+    if (isFirstPassword && coversAllNodes)
         return generateAndSavePassword(kAdminPasswordName, context)
             .map([&](const QString &password) {
                 recordAdminPasswordInPlan(context);
@@ -178,6 +182,11 @@ Result<QString> obtainAdminPassword(bool mayGenerate, const CommandContext &cont
             });
     if (const std::optional<QString> password = promptForPassword(kAdminPasswordName, context))
         return *password;
+    if (isFirstPassword)
+        return fail(
+            Text::tr("Choose a value for %1, and pass it for each node with --secrets FILE or %2. "
+                     "With --node, none is generated, because all nodes need the same one")
+                .arg(kAdminPasswordName, QLatin1StringView(kAdminPasswordVariable)));
     return fail(
         Text::tr(
             "%1 is missing, and the cluster has one already. Ask whoever has created it, and use "
@@ -311,7 +320,7 @@ Result<Secrets> requestPasswords(const PasswordRequest &request, const Deploymen
     Result<Secrets> secrets = readSecrets({}, names, input.plan, context, optionalNames);
     if (!secrets || !needsAdminPassword)
         return secrets;
-    return obtainAdminPassword(request.mayGenerateAdminPassword, context)
+    return obtainAdminPassword(input.plan, request.mayGenerateAdminPassword, context)
         .map([&](const QString &password) {
             if (isOffline && request.mayGenerateAdminPassword)
                 context.printMessage(Text::tr(

@@ -105,6 +105,23 @@ private slots:
         QCOMPARE(pair.run(u"diff"_s).exitCode, int(ExitDone));
     }
 
+    void deployment_of_one_node_generates_no_password()
+    {
+        LocalPair pair;
+        pair.plan.security.hasCustomAdminPassword = true;
+        const QByteArray original = pair.file(kUserManagementXml);
+        const QStringList options{u"--local"_s, u"--node"_s, u"node1"_s};
+        const CliRun refusal = pair.run(u"deploy"_s, options);
+        QVERIFY2(refusal.err.contains("all nodes need the same one"), refusal.err.constData());
+        QCOMPARE(refusal.exitCode, int(ExitUsage));
+        QCOMPARE(pair.file(kUserManagementXml), original);
+        QVERIFY(!QFileInfo::exists(pair.path(u"pair.secrets.json"_s)));
+
+        qputenv(kAdminPasswordVariable, kPassword);
+        QCOMPARE(pair.run(u"deploy"_s, options).exitCode, int(ExitDone));
+        QVERIFY(pair.file(kUserManagementXml).contains(kPasswordElement));
+    }
+
     void nothing_is_deployed_if_the_password_cannot_be_saved()
     {
         LocalPair pair;

@@ -120,6 +120,7 @@ private slots:
 
     void undo_of_the_first_deployment_of_one_node_needs_a_confirmation()
     {
+        m_pair->plan.security.hasCustomAdminPassword = false;
         for (const QString &node : {u"node1"_s, u"node2"_s})
             verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--node"_s, node}));
         const test::FolderSnapshot files = productFiles(u"node2"_s);
