@@ -103,8 +103,13 @@ QStringList homesElsewhere(const ClusterPlan &plan, const QStringList &nodes, De
     return homes;
 }
 
+/// `isFirst` is true for the first group of the steps. These can lack the node that starts first,
+/// if its folder was not written.
 QString taskOfStartGroup(const ClusterPlan &plan, const QStringList &group, bool isFirst)
 {
+    if (const QString firstNode = firstStartOrder(plan).value(0).value(0);
+        isFirst && group.first() != firstNode)
+        return Text::tr("Lets %1 start first, as START-HERE.txt describes.").arg(firstNode);
     if (isFirst && group.first() == firstCommitterId(plan))
         return Text::tr("Starts alone, and waits for the first commit to Subversion.");
     if (isFirst)

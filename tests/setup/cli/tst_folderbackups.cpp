@@ -128,6 +128,19 @@ private slots:
         QCOMPARE(test::firstDifference(productFiles(u"node2"_s), files), QString());
     }
 
+    void only_the_first_node_is_told_to_start_first()
+    {
+        m_pair->plan.security.hasCustomAdminPassword = false;
+        const auto deployOnly = [this](const QString &node) {
+            return m_pair->run(u"deploy"_s, {u"--local"_s, u"--node"_s, node}).out.simplified();
+        };
+        const QByteArray second = deployOnly(u"node2"_s);
+        QVERIFY2(second.contains("Lets node1 start first") && !second.contains("Starts first"),
+                 second.constData());
+        const QByteArray first = deployOnly(u"node1"_s);
+        QVERIFY2(first.contains("Starts first"), first.constData());
+    }
+
     void record_has_the_time_zone_of_the_launcher()
     {
         m_pair->plan.cluster.timeZone = u"UTC"_s;
