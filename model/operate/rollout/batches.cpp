@@ -67,7 +67,8 @@ void addCauseFromLog(NodeProgress &node)
 }
 
 /// Adds what the script has reported about a successful step to the messages for the user.
-void recordMessages(const QList<KeyValueLine> &lines, NodeProgress &progress)
+void recordMessages(const DeploymentRun &run, const QList<KeyValueLine> &lines,
+                    NodeProgress &progress)
 {
     if (const QString seconds = valuesForKey(lines, "started_in"_L1).value(0); !seconds.isEmpty())
         progress.message = Text::tr("started in %1 s").arg(seconds);
@@ -75,7 +76,7 @@ void recordMessages(const QList<KeyValueLine> &lines, NodeProgress &progress)
         appendSentence(progress.message,
                        Text::tr("it needed a second start, because it kept waiting for the other "
                                 "task servers"));
-    recordFileMessages(lines, progress);
+    recordFileMessages(run, lines, progress);
     if (valuesForKey(lines, "released_shards"_L1).contains("no"_L1))
         appendSentence(progress.message,
                        Text::tr("its server did not start to hand its index shards back: the next "
@@ -103,7 +104,7 @@ void recordStepResult(Rollout &run, const NodeStep &step, const NodeOutput &outp
     NodeProgress &progress = run.progressForNode(step.node);
     if (run.operation == HostOperation::Stop && std::holds_alternative<StopServer>(step.action))
         progress.step = DeploymentStep::Stopped;
-    recordMessages(parseKeyValueOutput(output.output), progress);
+    recordMessages(run, parseKeyValueOutput(output.output), progress);
     if (!startsOrStopsServer(step.action))
         return;
     NodeInstallation node = *run.installed.find(step.node);

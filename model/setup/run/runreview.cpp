@@ -1,5 +1,7 @@
 #include "setup/run/phases.h"
 
+#include "base/pack/homeinmemory.h"
+#include "base/pack/packfiles.h"
 #include "setup/services/trypasswords.h"
 
 namespace das {
@@ -10,11 +12,35 @@ namespace {
 /// backup is unknown, so this includes the undo of a renewed certificate.
 bool restoresKeystore(const NodeHistory &history, const QString &restoreTo)
 {
-    return restoreTo != "-"_L1 &&
-           std::ranges::any_of(history.bundles, [&restoreTo](const InstalledBundle &bundle) {
-               return bundle.name > restoreTo &&
-                      !bundle.changedPaths.filter(u"/wso2carbon.jks"_s).isEmpty();
-           });
+    return std::ranges::any_of(history.bundles, [&restoreTo](const InstalledBundle &bundle) {
+        return bundle.name > restoreTo &&
+               !bundle.changedPaths.filter(u"/wso2carbon.jks"_s).isEmpty();
+    });
+}
+
+/// Returns true if restoring `files` leaves a node's clustering turned on, or does not touch it.
+bool keepsClustering(const ProductProfile &profile, const QList<FileChange> &files)
+{
+    const QString path = profile.configuration + u"/axis2/axis2.xml"_s;
+    const auto file = std::ranges::find(files, path, &FileChange::path);
+    if (file == files.end())
+        return true;
+    HomeInMemory restored;
+    restored.files.insert(path, {file->after});
+    return PackFiles(restored, profile).value(u"clustering.enable"_s).text == "true"_L1;
+}
+
+/// Returns true if `restore` takes a node out of its cluster, or may do so. The first deployment to
+/// an imported cluster is an ordinary change, and its undo gives the nodes their own files back.
+bool removesFromCluster(const DeploymentRun &run, const Restore &restore)
+{
+    const NodeHistory &history = run.installed.find(restore.node)->history;
+    if (!history.isDeployed() || restore.restoreTo != "-"_L1)
+        return false;
+    const NodePlan *node = run.input.plan.node(restore.node);
+    return restore.removesNode || node == nullptr || !node->wasImported() ||
+           !history.bundles.first().hasBackup ||
+           !keepsClustering(*run.input.profile, run.restoredFiles.value(restore.node));
 }
 
 void addUndo(Review &review, const DeploymentRun &run)
@@ -24,10 +50,10 @@ void addUndo(Review &review, const DeploymentRun &run)
         const NodeInstallation &node = *run.installed.find(restore.node);
         addRestoredNode(review, *run.input.profile, node, restore.restoreTo,
                         run.restoredFiles.value(node.node), history);
-        if (restoresKeystore(node.history, restore.restoreTo))
-            review.risks.append(Risk::KeyChange);
-        if (node.history.isDeployed() && restore.restoreTo == "-"_L1)
+        if (removesFromCluster(run, restore))
             review.risks.append(Risk::RemoveCluster);
+        else if (restoresKeystore(node.history, restore.restoreTo))
+            review.risks.append(Risk::KeyChange);
     }
     std::ranges::sort(review.risks);
     review.risks.erase(std::unique(review.risks.begin(), review.risks.end()), review.risks.end());

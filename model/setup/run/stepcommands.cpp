@@ -133,7 +133,8 @@ bool recordStep(DeploymentRun &run, const StepCommand &step, const NodeOutput &o
     return true;
 }
 
-void recordFileMessages(const QList<KeyValueLine> &lines, NodeProgress &progress)
+void recordFileMessages(const DeploymentRun &run, const QList<KeyValueLine> &lines,
+                        NodeProgress &progress)
 {
     if (const QString keptFolder = valuesForKey(lines, "kept_folder"_L1).value(0);
         !keptFolder.isEmpty())
@@ -144,7 +145,9 @@ void recordFileMessages(const QList<KeyValueLine> &lines, NodeProgress &progress
             Text::tr("%1 was deleted; it contained only the product pack").arg(folder);
     for (const QString &folder : valuesForKey(lines, "emptied_folder"_L1))
         progress.message = Text::tr("the product pack was deleted from %1").arg(folder);
-    if (!valuesForKey(lines, "deleted_backups"_L1).isEmpty())
+    const bool keepsNodes = run.isUndo() && run.result.review &&
+                            !run.result.review->risks.contains(Risk::RemoveCluster);
+    if (!keepsNodes && !valuesForKey(lines, "deleted_backups"_L1).isEmpty())
         appendSentence(progress.message,
                        Text::tr("the passwords and the key that DAS Setup wrote are deleted, also "
                                 "in its backups; its logs, its index and what it had before stay"));
@@ -166,7 +169,7 @@ QList<NodeOutput> runSteps(DeploymentRun &run, const QList<StepCommand> &steps)
     QList<NodeOutput> outputs = sendSteps(run, steps);
     for (qsizetype i = 0; i < steps.size(); ++i) {
         if (recordStep(run, steps[i], outputs[i]))
-            recordFileMessages(parseKeyValueOutput(outputs[i].output),
+            recordFileMessages(run, parseKeyValueOutput(outputs[i].output),
                                run.progressForNode(nodes[i]));
     }
     return outputs;

@@ -35,8 +35,9 @@ QList<NodeOutput> sendSteps(DeploymentRun &run, const QList<StepCommand> &steps)
 /// Records the progress of the node after `step`, or its failure. Returns true if the step has
 /// succeeded.
 bool recordStep(DeploymentRun &run, const StepCommand &step, const NodeOutput &output);
-/// Adds to `progress` what the script has reported about a successful step in `lines`.
-void recordFileMessages(const QList<KeyValueLine> &lines, NodeProgress &progress);
+/// Adds to `progress` what the script has reported about a successful step of `run` in `lines`.
+void recordFileMessages(const DeploymentRun &run, const QList<KeyValueLine> &lines,
+                        NodeProgress &progress);
 /// Shows the activity of `steps`, which must be of one kind, sends them, and records their results.
 QList<NodeOutput> runSteps(DeploymentRun &run, const QList<StepCommand> &steps);
 /// Returns true if the step with `output` has changed a file, even if it has failed afterwards.

@@ -200,6 +200,41 @@ private slots:
             QCOMPARE(roleNames(importedPlan.nodes[i].roles), roleNames(plan.nodes[i].roles));
     }
 
+    void undo_of_the_first_change_asks_only_if_it_removes_the_cluster_data()
+    {
+        QTest::addColumn<bool>("wasSetUpByHand");
+        QTest::addColumn<QString>("domain");
+        QTest::newRow("set up by hand") << true << QString();
+        QTest::newRow("set up by hand, with another domain") << true << u"other.domain"_s;
+        QTest::newRow("deployed, and imported later") << false << QString();
+    }
+    void undo_of_the_first_change_asks_only_if_it_removes_the_cluster()
+    {
+        QFETCH(const bool, wasSetUpByHand);
+        QFETCH(const QString, domain);
+        LocalPair pair;
+        if (wasSetUpByHand)
+            pair.simulateManualSetup();
+        else
+            QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+        pair.import();
+        const QString file = u"datasources/master-datasources.xml"_s;
+        const QByteArray importedFile = pair.file(file);
+        if (wasSetUpByHand) {
+            pair.plan.connection().urlOptions = u"connectTimeout=9000"_s;
+            if (!domain.isEmpty())
+                pair.plan.cluster.domain = domain;
+            QCOMPARE(pair.deploy().exitCode, int(ExitDone));
+            QVERIFY(pair.file(file) != importedFile);
+        }
+        const CliRun undo = pair.run(u"undo"_s, {u"--local"_s, u"--yes"_s});
+        const QByteArray output = undo.out + undo.err;
+        QVERIFY2(output.contains("--accept remove-cluster") != wasSetUpByHand, output.constData());
+        QCOMPARE(undo.exitCode, int(wasSetUpByHand ? ExitDone : ExitUsage));
+        QVERIFY2(!output.contains("are deleted"), output.constData());
+        QCOMPARE(pair.file(file), importedFile);
+    }
+
     void options_for_hosts_are_refused()
     {
         const LocalPair pair;
