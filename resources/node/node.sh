@@ -330,7 +330,7 @@ run_status() {
     fi
     read_settings "$record"
     report_bundle
-    grep -v -e '  das-setup/' -e '[.]jar$' -e START-HERE "$checksums" |
+    grep -v -e '  das-setup/' -e '[.]jar$' -e START-HERE -e '  UPDATE[.]txt$' "$checksums" |
         sha256sum -c 2>/dev/null |
         sed -n 's/: FAILED.*/ was edited or is missing. The next bundle will not replace it unasked./p'
     find_server

@@ -164,8 +164,10 @@ print_targets_of_bundle() { # RECORD CHECKSUMS
             for (path in on_node)
                 if (!(path in in_bundle))
                     discard(path)
-            if (!has_bundle)
+            if (!has_bundle) {
                 print "- - - any START-HERE.txt"
+                print "- - - any UPDATE.txt"
+            }
         }' part=old "$installed_record" part=new "$1" part=sums "$2" part=findings -
 }
 
@@ -182,7 +184,7 @@ print_targets_of_backup() { # BACKUP
             path = substr($0, length($1 $2 $3 $4 $5) + 6)
 
             known = after
-            if (path ~ /^(das-setup\/|START-HERE)|_1[.]0[.]0[.]jar$/)
+            if (path ~ /^(das-setup\/|START-HERE|UPDATE[.]txt)|_1[.]0[.]0[.]jar$/)
                 known = "any"
             if (before != "-")
                 print backup, (mode ~ /00$|copied/ ? "copied" : "-"), before, known, path
@@ -469,7 +471,7 @@ object_to_edited_file() {
 # Reviews one change, for each_change. Sets `changes_product` if the file is one of the product.
 review_change() {
     case $path in
-    das-setup/* | START-HERE.txt) ;;
+    das-setup/* | START-HERE.txt | UPDATE.txt) ;;
     *) changes_product=yes ;;
     esac
     # Without --check, the transaction verifies the copies.
@@ -491,7 +493,7 @@ print_change() {
             say "Root must update the service $unit from $home/$path."
         fi
         ;;
-    *:das-setup/* | *:START-HERE.txt) ;;
+    *:das-setup/* | *:START-HERE.txt | *:UPDATE.txt) ;;
     -:*) say "  removed  $path" ;;
     *) say "  written  $path" ;;
     esac
