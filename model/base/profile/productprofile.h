@@ -89,7 +89,7 @@ struct PortTemplate {
     /// The condition under which the port offset is added to the number. Empty means always.
     QString portOffsetCondition;
     /// Who connects to the port: "cluster" (other nodes), "clients" (programs), "people"
-    /// (browsers), "local" (the same host) or "none" (the port is open but unused).
+    /// (browsers), "local" (the same host), "none" (nobody) or "closed" (nobody, and it is unsafe).
     QString peerKind;
     /// The untranslated purpose of the port, such as "Web console and services (HTTPS)".
     QString description;

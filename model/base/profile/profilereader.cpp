@@ -195,8 +195,8 @@ private:
     {
         m_xml.checkAttributes(element, {u"id"_s, u"number"_s, u"users"_s, u"what"_s},
                               {u"when"_s, u"offset-when"_s, u"movable"_s, u"group"_s});
-        const QStringList validPeerKinds{u"cluster"_s, u"clients"_s, u"people"_s, u"local"_s,
-                                         u"none"_s};
+        const QStringList validPeerKinds{u"cluster"_s, u"clients"_s, u"people"_s,
+                                         u"local"_s,   u"closed"_s,  u"none"_s};
         if (!validPeerKinds.contains(element.attribute(u"users"_s)))
             m_xml.recordError(element,
                               u"users must be one of %1"_s.arg(validPeerKinds.join(u", "_s)));

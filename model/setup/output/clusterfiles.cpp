@@ -59,7 +59,8 @@ QByteArray firewallRuleCsvLine(const FirewallEndpoint &from, const FirewallEndpo
 
 /// Returns the firewall rules, as lines of ports.csv, for the ports on which the nodes listen. For
 /// a port that is used only within the cluster, the allowed sources are the nodes that listen on it
-/// too. For example, only analyzers connect to Spark's ports (facts: ports, port list).
+/// too. For example, only analyzers connect to Spark's ports (facts: ports, port list). The ports
+/// that must stay closed have "KEEP CLOSED" as their source.
 QByteArray firewallRulesForNodePorts(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QList<EffectivePort> ports;
@@ -68,7 +69,8 @@ QByteArray firewallRulesForNodePorts(const ProductProfile &profile, const Cluste
     // the number depends on each node's port offset.
     QHash<QString, QList<NodePlan>> nodesByPortId;
     for (const NodePlan &node : plan.nodes) {
-        for (const EffectivePort &port : portsToOpen(profile, plan, node)) {
+        for (const EffectivePort &port :
+             portsToOpen(profile, plan, node) + portsToKeepClosed(profile, plan, node)) {
             if (!ports.contains(port)) {
                 ports.append(port);
                 nodesByPort.emplaceBack();
@@ -84,9 +86,14 @@ QByteArray firewallRulesForNodePorts(const ProductProfile &profile, const Cluste
         FirewallEndpoint from{port.peerKind == "people"_L1 ? u"users"_s : port.peerKind, {}};
         if (port.peerKind == "cluster"_L1)
             from = firewallEndpointForNodes(plan, nodesByPortId[port.id]);
+        QString purpose = port.description;
+        if (port.peerKind == "closed"_L1) {
+            from.name = u"KEEP CLOSED"_s;
+            purpose += u": no other host needs it, and it has no sign-in or no encryption"_s;
+        }
         if (from.addresses.size() != 1) // Traffic within one host passes no firewall.
             lines += firewallRuleCsvLine(from, firewallEndpointForNodes(plan, nodesByPort[i]),
-                                         QString::number(port.number), port.description);
+                                         QString::number(port.number), purpose);
     }
     return lines;
 }

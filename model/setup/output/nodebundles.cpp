@@ -186,7 +186,7 @@ QList<EffectivePort> portsToOpen(const ProductProfile &profile, const ClusterPla
 {
     QList<EffectivePort> ports;
     for (EffectivePort port : effectivePorts(profile, plan, node)) {
-        if (port.peerKind == u"local"_s || port.peerKind == u"none"_s)
+        if (!QStringList{u"cluster"_s, u"clients"_s, u"people"_s}.contains(port.peerKind))
             continue;
         ports.append(port);
         // Spark's block manager needs two consecutive ports, because one node runs both the Spark
@@ -197,6 +197,14 @@ QList<EffectivePort> portsToOpen(const ProductProfile &profile, const ClusterPla
             ports.append(port);
         }
     }
+    return ports;
+}
+
+QList<EffectivePort> portsToKeepClosed(const ProductProfile &profile, const ClusterPlan &plan,
+                                       const NodePlan &node)
+{
+    QList<EffectivePort> ports = effectivePorts(profile, plan, node);
+    ports.removeIf([](const EffectivePort &port) { return port.peerKind != "closed"_L1; });
     return ports;
 }
 

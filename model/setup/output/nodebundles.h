@@ -36,4 +36,9 @@ QString logFile(const ProductProfile &profile);
 QList<EffectivePort> portsToOpen(const ProductProfile &profile, const ClusterPlan &plan,
                                  const NodePlan &node);
 
+/// Returns the ports of `node` that no other host needs, and that have no sign-in or no encryption
+/// (facts: ports, ports to keep closed).
+QList<EffectivePort> portsToKeepClosed(const ProductProfile &profile, const ClusterPlan &plan,
+                                       const NodePlan &node);
+
 } // namespace das

@@ -45,12 +45,14 @@ QVariantList nodeTableValues(const ProductProfile &profile, const ClusterPlan &p
     for (const NodePlan &node : plan.nodes) {
         const auto own = std::ranges::find(changes, node.id, &ChangeSet::nodeId);
         const bool areRolesInScript = own != changes.end() && own->areRolesSetInStartScript;
+        const QList<EffectivePort> closedPorts = portsToKeepClosed(profile, plan, node);
         rows.append(QVariantMap{
             {u"id"_s, node.id},
             {u"roles"_s, roleNames(node.roles).join(", "_L1)},
             {u"ip"_s, node.ip},
             {u"hostName"_s, node.hostName},
             {u"ports"_s, portSummary(portsToOpen(profile, plan, node), node)},
+            {u"closedPorts"_s, closedPorts.isEmpty() ? QString() : portSummary(closedPorts, node)},
             {u"home"_s, node.home},
             {u"logOption"_s, shellQuoted(node.id) + u'=' + shellQuoted(node.id + u".log"_s)},
             {u"startWords"_s, startCommandLine(profile, node, areRolesInScript).split(u' ')}});

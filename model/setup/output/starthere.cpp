@@ -119,6 +119,9 @@ QVariantMap requirementValues(const NodeNeeds &needs, const NodePlan &node,
     // Spark's executors fail if the host cannot resolve its own name (facts: spark, own host name).
     const QString ownAddress =
         runsSparkWorker(plan, node) && looksLikeIpAddress(node.ip) ? node.ip : QString();
+    QStringList closedPorts;
+    for (const EffectivePort &port : portsToKeepClosed(profile, plan, node))
+        closedPorts.append(QString::number(port.number));
     return {{u"memory"_s, isAnalyzer ? 6 : 4},
             {u"disk"_s, (workingSpaceMegabytes(plan, node) + 1023) / 1024},
             {u"packName"_s, pack},
@@ -128,6 +131,7 @@ QVariantMap requirementValues(const NodeNeeds &needs, const NodePlan &node,
             {u"missingJars"_s, missingJarTexts(profile, plan, changes).join(u", "_s)},
             {u"services"_s, joinNamesUpTo(services, kMaxListedNames)},
             {u"ports"_s, portsByPeers(portsToOpen(profile, plan, node), plan)},
+            {u"closedPorts"_s, closedPorts.join(u' ')},
             {u"needsSingleInterface"_s, isAnalyzer && !profile.traits.readsSparkLocalIp},
             {u"needsEqualTimeZones"_s, plan.cluster.timeZone.isEmpty() && plan.nodes.size() > 1},
             {u"hasHostNames"_s, !needs.hostsLines().isEmpty()},

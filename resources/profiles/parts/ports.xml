@@ -1,8 +1,10 @@
 <!-- Lists every port that a server can open, and whether the port offset in carbon.xml applies to
-     it (facts: ports, port list). Port 8005 is omitted because the server never opens it. -->
+     it (facts: ports, port list). Port 8005 is omitted because the server never opens it.
+     The documents list a port with users="closed" as "keep closed" (facts: ports, ports to keep
+     closed). -->
 <part>
     <port id="https" number="9443" users="people" what="Web console and services (HTTPS)"/>
-    <port id="http" number="9763" users="people" what="Web console and services (HTTP)"/>
+    <port id="http" number="9763" users="closed" what="Web console and services (HTTP)"/>
     <port id="jmx.registry" group="jmx" number="9999" users="local" what="JMX registry"/>
     <port id="jmx.server" group="jmx" number="11111" users="local" what="JMX server"/>
     <port id="thrift" number="7611" users="clients" what="Thrift events" when="node.isReceiver"/>
@@ -16,11 +18,11 @@
     <port id="ha.eventSync" number="11224" movable="true" users="cluster" what="HA event synchronisation" when="node.isHaWorker" offset-when="product.haPortsFollowOffset"/>
     <port id="ha.management" number="10005" movable="true" users="cluster" what="HA management" when="node.isHaWorker" offset-when="product.haPortsFollowOffset"/>
     <port id="spark.master" group="spark" number="7077" users="cluster" what="Spark master" when="node.runsSpark"/>
-    <port id="spark.master.rest" group="spark" number="6066" users="cluster" what="Spark master (REST)" when="node.runsSpark"/>
-    <port id="spark.master.ui" number="8081" users="people" what="Spark master page" when="node.runsSpark"/>
+    <port id="spark.master.rest" group="spark" number="6066" users="closed" what="Spark master (REST)" when="node.runsSpark"/>
+    <port id="spark.master.ui" number="8081" users="closed" what="Spark master page" when="node.runsSpark"/>
     <port id="spark.worker" group="spark" number="11000" users="cluster" what="Spark worker" when="node.runsSpark"/>
-    <port id="spark.worker.ui" number="11500" users="people" what="Spark worker page" when="node.runsSpark"/>
-    <port id="spark.ui" number="4040" users="people" what="Spark application page" when="node.runsSpark"/>
+    <port id="spark.worker.ui" number="11500" users="closed" what="Spark worker page" when="node.runsSpark"/>
+    <port id="spark.ui" number="4040" users="closed" what="Spark application page" when="node.runsSpark"/>
     <port id="spark.history" group="spark" number="18080" users="none" what="Spark history page" when="node.runsSpark"/>
     <port id="spark.blockManager" group="spark" number="12000" users="cluster" what="Spark blocks" when="node.runsSpark"/>
     <port id="spark.broadcast" group="spark" number="12500" users="cluster" what="Spark broadcast" when="node.runsSpark"/>

@@ -157,6 +157,27 @@ private slots:
         QVERIFY(textOf(m_plan, {}).contains("12000, 12001, "_L1));
     }
 
+    void no_document_opens_a_port_without_sign_in_or_encryption()
+    {
+        const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2ei-6.1.1"_s);
+        const ProductProfile &profile = *profileById(plan.product);
+        const QList<BundleFile> files = clusterWideFiles(profile, plan, {});
+        const QString csv =
+            QString::fromUtf8(std::ranges::find(files, u"ports.csv"_s, &BundleFile::path)->bytes);
+        const QString instructions = QString::fromUtf8(
+            startHere(NodeNeeds(profile, plan), plan.nodes.first(), {}, {}, Delivery::Bundle));
+        const QString page = textOf(plan);
+        for (const QString &port : u"4041 8082 11501 6067 9764"_s.split(u' ')) {
+            QCOMPARE(capturedTexts(u"\"([^\"]*)\",\"[^\"]*\",\"%1\""_s.arg(port), csv),
+                     QStringList(u"KEEP CLOSED"_s));
+            const QRegularExpression closed(u"Keep [a-zA-Z ]*closed:[^:|]* %1\\b"_s.arg(port));
+            QCOMPARE(instructions.count(port), 1);
+            QVERIFY2(instructions.contains(closed), qPrintable(port));
+            QCOMPARE(page.count(port), plan.nodes.size());
+            QCOMPARE(page.count(closed), plan.nodes.size());
+        }
+    }
+
     void existing_cluster_is_only_changed()
     {
         ClusterPlan plan = m_plan;
