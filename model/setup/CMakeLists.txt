@@ -95,6 +95,7 @@ das_add_model_library(output
     handover.cpp
     linediff.cpp
     nodebundles.cpp
+    nodeinstructions.cpp
     nodeneeds.cpp
     nodescript.cpp
     recordtext.cpp
@@ -102,7 +103,6 @@ das_add_model_library(output
     runbook.cpp
     samplepackzip.cpp
     stagedfolder.cpp
-    starthere.cpp
     zipwriter.cpp
 )
 target_link_libraries(das_output

@@ -1,23 +1,31 @@
-"""Finds the commands of a START-HERE.txt, for the tests that follow it word for word."""
+"""Finds the commands of a START-HERE.txt or an UPDATE.txt, for the tests that follow them word for word."""
 
+import dataclasses
 import re
+import textwrap
+
+
+@dataclasses.dataclass
+class Step:
+    needs_root: bool = False
+    blocks: list = dataclasses.field(default_factory=list)  # Each block has the commands that are pasted together.
 
 
 def read_steps(text):
-    """Returns the commands and whether root runs them, both by the first word of their step.
+    """Returns the steps that have commands, in their order, by the words of their headings before any comma, such as "PREPARE THE HOST".
 
-    The way without the script has "by hand" after that word, and the line that every shell needs first is "Variables".
+    The first block, which every shell needs, has the title "VARIABLES".
     """
-    commands, needs_root = {}, {}
-    title, is_for_root = 'Variables', False
-    for line in text.splitlines():
-        if line.startswith(' ' * 7):
-            commands.setdefault(title, []).append(line.strip())
-            needs_root[title] = is_for_root
-        elif step := re.match(r'\d\. (Start at boot|\w+)', line):
-            title, is_for_root = step[1], 'as root' in line
-        elif line.startswith('   Without the script'):
-            title += ' by hand'
-        elif line.startswith('To go back'):
-            title, is_for_root = 'Undo', False
-    return commands, needs_root
+    steps, title, needs_root = {}, None, False
+    for block in re.split('\n{2,}', text):
+        if block.startswith(' ' * 4):
+            steps.setdefault(title if steps else 'VARIABLES', Step(needs_root)).blocks.append(textwrap.dedent(block).strip())
+        elif block.isupper():
+            title, needs_root = re.match(r'(?:\d+\. )?([^,]*)', block)[1], 'AS ROOT' in block
+    return steps
+
+
+def offered_acceptance(output):
+    """Returns the options with which node.sh has asked for the command to be repeated, or an empty string."""
+    offer = re.search(r'repeat the command with:((?: --accept [\w-]+)+)', output)
+    return offer[1] if offer else ''

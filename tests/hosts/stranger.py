@@ -1,4 +1,4 @@
-"""Follows START-HERE.txt and the runbook word for word, as administrators would who have never seen DAS Setup.
+"""Follows START-HERE.txt, UPDATE.txt and the runbook word for word, as administrators would who have never seen DAS Setup.
 
 The commands are taken from the documents, and run on the hosts of lab.py. The default Java there is this computer's, which is too new.
 """
@@ -16,10 +16,14 @@ import zipfile
 
 import lab
 from lab import expect, run
-from steps import read_steps
+from steps import offered_acceptance, read_steps
 
 JAVA_8 = 'java-8-openjdk-amd64'
 DATABASE_PORT = 3307
+FIRST_STEPS = ('PREPARE THE HOST', 'UNPACK THE PRODUCT', 'INSTALL')
+WITHOUT_SCRIPT = 'IF YOU DO NOT WANT TO RUN OUR SCRIPT'
+UNDO = 'TO TAKE THE CHANGE BACK'
+REMOVAL = 'IF THIS NODE LEAVES THE CLUSTER'
 
 
 def install_java_8(computer):
@@ -67,12 +71,12 @@ def run_on_computer(computer, commands, folder=None, typed_text=''):
     return result
 
 
-def run_on_host(computer, host, user, commands, exit_code=0):
+def run_on_host(computer, host, user, commands, exit_codes=(0,)):
     """Runs `commands` as `user`, in the home folder of the server's user."""
     path = '$PATH:/usr/sbin' if user == 'root' else '$PATH'  # A login gives root this folder, too.
     (host.root / 'tmp/commands').write_text(f'PATH={path}\ncd /opt/wso2\n{commands}\n')
     result = computer.run_words(['ssh', f'admin@{host.address}', f'sudo -H -u {user} sh -e /tmp/commands'])
-    expect(result.returncode == exit_code, f'this ends with {exit_code} as {user} on {host.name}: {commands}', result)
+    expect(result.returncode in exit_codes, f'this ends with one of {exit_codes} as {user} on {host.name}: {commands}', result)
     return result
 
 
@@ -82,34 +86,50 @@ def send(host, *files):
 
 
 class Instructions:
-    """The commands of one START-HERE.txt, as read_steps() finds them."""
+    """The commands of one START-HERE.txt or UPDATE.txt, as read_steps() finds them."""
 
     def __init__(self, computer, host, text):
         self.computer, self.host, self.text = computer, host, text
-        self.commands, self.needs_root = read_steps(text)
+        self.steps = read_steps(text)
 
     @classmethod
-    def of_bundle(cls, computer, host):
+    def of_bundle(cls, computer, host, name='START-HERE.txt'):
         """Sends the host its bundle and the product pack, and reads the instructions."""
         bundle = computer.work / f'bundles/{host.name}.zip'
         send(host, bundle, *(computer.work / 'plan').glob('*.zip'))
         with zipfile.ZipFile(bundle) as archive:
-            return cls(computer, host, archive.read('START-HERE.txt').decode())
+            return cls(computer, host, archive.read(name).decode())
 
-    def follow(self, *titles, lines=slice(None)):
+    @classmethod
+    def of_folder(cls, computer, host, name):
+        return cls(computer, host, (host.installation / name).read_text())
+
+    def paste(self, block, needs_root):
+        """Runs a block of commands. If node.sh names a risk, the administrator accepts it."""
+        def run_block(commands, exit_codes):
+            return run_on_host(self.computer, self.host, 'root' if needs_root else 'wso2', f'{self.steps["VARIABLES"].blocks[0]}\n{commands}', exit_codes)
+
+        if block.endswith('--check'):
+            return run_block(block, (0, 1, 2))  # The code says whether there are changes or risks.
+        result = run_block(block, (0, 2))
+        return run_block(block + offered_acceptance(result.stdout), (0,)) if result.returncode else result
+
+    def follow(self, *titles):
+        """Returns the result of the last command."""
         for title in titles:
-            result = run_on_host(self.computer, self.host, 'root' if self.needs_root[title] else 'wso2', '\n'.join(self.commands['Variables'] + self.commands[title][lines]))
+            for block in self.steps[title].blocks:
+                result = self.paste(block, self.steps[title].needs_root)
         return result
 
-    def follow_those_present(self, *titles):
-        return self.follow(*(title for title in titles if title in self.commands))
+    def follow_if_present(self, title):
+        return self.follow(title) if title in self.steps else None
 
 
 def product_files(host):
     """Returns the hash, the mode and the owner of each file of the product."""
     return {str(path.relative_to(host.installation)): (hashlib.sha256(path.read_bytes()).hexdigest(), oct(path.stat().st_mode), path.stat().st_uid)
             for path in host.installation.rglob('*')
-            if path.is_file() and not re.match('das-setup|START-HERE|repository/logs|wso2carbon.pid', str(path.relative_to(host.installation)))}
+            if path.is_file() and not re.match('das-setup|START-HERE|UPDATE|repository/logs|wso2carbon.pid', str(path.relative_to(host.installation)))}
 
 
 def server_command_line(host):
@@ -128,10 +148,10 @@ def expect_later_bundle_installs(computer, host, plan, database_user):
     """Installs a bundle with another database user. Returns its instructions."""
     edit_plan(plan, lambda content: content['connections']['main'].update(user=database_user))
     run_on_computer(computer, f'das-setup bundle {plan} --out bundles')
-    instructions = Instructions.of_bundle(computer, host)
-    result = instructions.follow('Install')
+    instructions = Instructions.of_bundle(computer, host, 'UPDATE.txt')
+    result = instructions.follow('INSTALL')
     expect(host.database_user() == database_user, 'the later bundle is installed', result)
-    expect('restart is open' in result.stdout, 'the script asks for the restart', result)
+    expect('restart' in result.stdout, 'the script asks for the restart', result)
     expect('admin-secret' in (host.installation / 'repository/conf/user-mgt.xml').read_text(), 'the node has the same password', result)
     return instructions
 
@@ -152,45 +172,46 @@ def start_here(computer):
 
     run_on_computer(computer, f'das-setup bundle {plan} --out bundles')
     instructions = Instructions.of_bundle(computer, host)
-    result = instructions.follow('Prepare', 'Unpack')
+    result = instructions.follow(*FIRST_STEPS)
     files = product_files(host)
-    expect(f'{host.name} is running' in instructions.follow('Start').stdout, 'the start ends as the text says', result)
+    expect(f'{host.name} is running' in instructions.follow('START').stdout, 'the start ends as the text says', result)
     command_line = server_command_line(host)
     expect(any(JAVA_8 in word for word in command_line), 'the server runs on Java 8', result)
     expect(os.stat(f'/proc/{host.server_pid()}').st_uid == lab.OWNER_ID, "the server runs as the server's user", result)
-    instructions.follow('Start at boot')
+    instructions.follow('TO START AT BOOT')
     unit = host.root / f'etc/systemd/system/das-{host.name}.service'
     expect('User=wso2' in unit.read_text() and not re.search('@[A-Z_]+@', unit.read_text()), f'the unit is complete:\n{unit.read_text()}', result)
     unit.unlink()  # The simulated host runs no systemd, so the remaining steps start the server directly.
-    instructions.follow('Restart', lines=slice(1))
-    result = run_on_host(computer, host, 'wso2', instructions.commands['Undo'][0] + ' --accept removal')
+    result = Instructions.of_folder(computer, host, 'UPDATE.txt').follow('STOP', UNDO)
     expect(not host.server_pid() and host.database_user() != 'alice', 'the node is stopped, and has its original files', result)
     original_files = product_files(host)
 
     begin_again(f'das-setup bundle {plan} --out bundles')
     instructions = Instructions.of_bundle(computer, host)
-    instructions.follow('Prepare')
-    instructions.follow('Unpack', lines=slice(1))
-    result = instructions.follow('Unpack by hand', 'Start by hand')
-    expect('node.sh' not in ' '.join(instructions.commands['Unpack by hand'] + instructions.commands['Start by hand']),
-           'this way does not use node.sh', result)
+    result = instructions.follow('PREPARE THE HOST', 'UNPACK THE PRODUCT', WITHOUT_SCRIPT)
+    expect('node.sh' not in ' '.join(instructions.steps[WITHOUT_SCRIPT].blocks), 'this way does not use node.sh', result)
     expect(product_files(host) == files, f'both ways give the same files: {set(product_files(host).items()) ^ set(files.items())}', result)
     log = host.installation / 'repository/logs/wso2carbon.log'
-    wait_until(lambda: log.exists() and 'WSO2 Carbon started in' in log.read_text())
+    expect('WSO2 Carbon started in' in log.read_text(), 'the last commands have waited for the start', result)
     expect(server_command_line(host) == command_line, 'both ways start the same server', result)
     later = expect_later_bundle_installs(computer, host, plan, 'bob')
-    result = later.follow('Restart', 'Undo', 'Restart')
+    restart = ('CLOSE THE EVENT PORTS', 'STOP', 'START', 'OPEN THE EVENT PORTS', 'CHECK')
+    expect(list(later.steps) == ['VARIABLES', 'INSTALL', *restart, UNDO, REMOVAL], f'the test knows all steps of:\n{later.text}', result)
+    result = later.follow(*restart, UNDO, *restart)
     expect(product_files(host) == files and 'is running' in result.stdout, 'an undo of the later bundle restores the first installation', result)
-    later.follow('Restart', lines=slice(1))
-    result = run_on_host(computer, host, 'wso2', 'sh /opt/das/das-setup/node.sh undo all --accept removal')
-    expect(product_files(host) == original_files, 'another undo restores the original files', result)
+    result = later.follow(REMOVAL)
+    expect(not host.server_pid() and product_files(host) == original_files, 'a node that leaves has stopped, and has its original files', result)
 
     first_plan = json.dumps(dict(json.loads(first_plan), nodes=[dict(node, localFolder=f'{computer.work}/folders/{node["id"]}')
                                                                  for node in json.loads(first_plan)['nodes']]))
     begin_again(f'das-setup deploy {plan} --local')
     run('cp', '-a', computer.work / 'folders' / host.name, host.installation)
-    result = Instructions(computer, host, (host.installation / 'START-HERE.txt').read_text()).follow('Prepare', 'Start', 'Start at boot')
+    result = Instructions.of_folder(computer, host, 'START-HERE.txt').follow('PREPARE THE HOST', 'START')
     expect(product_files(host) == files and host.server_pid(), 'the written folder gives the same node', result)
+    old_server = host.server_pid()
+    result = Instructions.of_folder(computer, host, 'UPDATE.txt').follow(*restart)
+    expect(host.server_pid() not in (None, old_server), 'the server of the folder has restarted', result)
+    Instructions.of_folder(computer, host, 'START-HERE.txt').follow('TO START AT BOOT')
 
 
 def start_database_server(computer):
@@ -255,14 +276,16 @@ def runbook(computer):
     hosts = [host_by_bundle[name] for row in page.files_in_order for name in row if name in host_by_bundle]
     expect(len(hosts) == 3, 'the runbook hands over each bundle once', result)
     for host in hosts:
-        result = Instructions.of_bundle(computer, host).follow_those_present('Prepare', 'Unpack', 'Wait', 'Start')
+        result = Instructions.of_bundle(computer, host).follow(*FIRST_STEPS, 'START')
         expect(host.server_pid(), f'{host.name} starts in its turn', result)
 
     def update_nodes():
-        for host in hosts:
-            old_server = host.server_pid()
-            result = Instructions.of_bundle(computer, host).follow_those_present('Install', 'Close', 'Restart', 'Open')
-            expect(host.server_pid() not in (None, old_server), f'{host.name} has restarted', result)
+        old_servers = {host.server_pid() for host in hosts}
+        updates = [Instructions.of_bundle(computer, host, 'UPDATE.txt') for host in hosts]
+        for title in 'INSTALL', 'CLOSE THE EVENT PORTS', 'STOP', 'START', 'OPEN THE EVENT PORTS', 'CHECK':
+            for update in reversed(updates) if title == 'STOP' else updates:
+                result = update.follow_if_present(title)
+        expect(not {host.server_pid() for host in hosts} & {None, *old_servers}, 'all nodes have restarted', result)
         return result
 
     on_computer = page.commands_below('change')[0]

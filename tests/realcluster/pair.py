@@ -424,7 +424,7 @@ class ImportedPair(SmallCluster):
             shutil.move(self.folder / f'bundles/{host.name}.zip', host.root / 'root/bundle.zip')
             host.run(f'unzip -q pack.zip -d pack && mv pack/* {home} && unzip -qo bundle.zip -d {home}')
             host.run(f'grep -v "^#" {home}/das-setup/hosts >>/etc/hosts')
-            host.run(f'rm -r {home}/das-setup {home}/START-HERE.txt')
+            host.run(f'rm -r {home}/das-setup {home}/START-HERE.txt {home}/UPDATE.txt')
             host.run(f'echo {host.address} {host.name} >>/etc/hosts')  # Spark needs it (facts: spark, own host name).
             (host.home / CUSTOM_FILE).write_bytes(CUSTOM_SECRET)
             for name in 'carbon.xml', 'datasources/master-datasources.xml':

@@ -131,7 +131,8 @@ struct BundleScriptFixture {
     /// the files of DAS Setup.
     static FolderSnapshot snapshotProductFiles(const QString &installation)
     {
-        static const QRegularExpression ownFile(QStringLiteral("^([.]?das-setup|START-HERE)"));
+        static const QRegularExpression ownFile(
+            QStringLiteral("^([.]?das-setup|START-HERE|UPDATE)"));
         FolderSnapshot tree = withoutModificationTimes(snapshotTree(installation));
         const QStringList paths = tree.keys();
         for (auto path = paths.crbegin(); path != paths.crend(); ++path) {

@@ -91,6 +91,7 @@ struct LocalPair {
             for (const QString &name : QDir(node.home).entryList({u"das-setup*"_s}))
                 QDir(node.home + u'/' + name).removeRecursively();
             QFile::remove(node.home + u"/START-HERE.txt"_s);
+            QFile::remove(node.home + u"/UPDATE.txt"_s);
         }
     }
     /// Replaces the plan with the one that `das-setup import` creates from `sources`.

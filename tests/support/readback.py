@@ -138,9 +138,9 @@ def read_commands(path):
 
 
 def read_commands_of_instructions(path):
-    """Returns the words of the commands in START-HERE.txt, which are its lines with the largest indentation."""
+    """Returns the words of the commands in START-HERE.txt or UPDATE.txt, which are the blocks that are indented by four spaces."""
     with open(path, encoding="utf-8") as file:
-        return words_of_commands("".join(line for line in file if line.startswith(" " * 7)))
+        return words_of_commands("\n".join(block for block in file.read().split("\n\n") if block.startswith(" " * 4)))
 
 
 def read_json(path):
@@ -176,7 +176,7 @@ def read_unit(path):
 
 READERS = ((".xml", read_xml), (".svg", read_svg), (".conf", read_properties), (".csv", read_csv),
            ("node.sh", read_lines), ("node.txt", read_record), ("stored-plan.json", read_json), (".sh", read_commands), (".html", read_html),
-           ("START-HERE.txt", read_commands_of_instructions),
+           ("START-HERE.txt", read_commands_of_instructions), ("UPDATE.txt", read_commands_of_instructions),
            ("SHA256SUMS", read_lines_without_hashes), ("changes.txt", read_lines_without_hashes),
            (".md", read_code_of_markdown), (".diff", read_diff),
            (".dasplan", read_json), (".service", read_unit), ("", read_lines))

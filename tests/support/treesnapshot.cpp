@@ -69,7 +69,7 @@ FolderSnapshot withoutScriptCopies(FolderSnapshot tree)
 {
     tree.removeIf([](FolderSnapshot::iterator entry) {
         return entry.key().split(u'/').contains("das-setup"_L1) ||
-               entry.key().endsWith("START-HERE.txt"_L1);
+               entry.key().endsWith("START-HERE.txt"_L1) || entry.key().endsWith("UPDATE.txt"_L1);
     });
     return tree;
 }

@@ -31,7 +31,7 @@ struct BundleFile {
     int mode = 0644; ///< The Unix permission bits.
 };
 
-/// Generates the contents of the bundles of one plan: START-HERE.txt, the edited files and the
+/// Generates the contents of the bundles of one plan: the instructions, the edited files and the
 /// folder das-setup/. Data that several nodes share is computed once. The object refers to the
 /// profile and the plan, which must outlive it.
 class NodeBundles {

@@ -21,8 +21,8 @@ namespace {
 using MustacheData = kainjow::mustache::data;
 
 constexpr qsizetype kTextWidth = 100;
-/// In a text document, a line with this indentation is a command, which is never wrapped.
-constexpr QLatin1StringView kCommandIndent{"       "};
+/// In a text document, a block with this indentation has commands, which are never wrapped.
+constexpr QLatin1StringView kCommandIndent{"    "};
 /// Replaces the line breaks of a template while the library renders it. This byte is not UTF-8.
 constexpr char kHiddenLineBreak = '\xff';
 
@@ -95,10 +95,10 @@ std::string readTemplate(const QString &name)
         .toStdString();
 }
 
-/// Returns the indentation that continues `line`, which may be a numbered step.
+/// Returns the indentation that continues `line`, which may be an item of a list.
 QString hangingIndent(const QString &line)
 {
-    static const QRegularExpression prefix(u"^ *([#0-9]\\. )?"_s);
+    static const QRegularExpression prefix(u"^ *(- )?"_s);
     return {prefix.match(line).capturedLength(), u' '};
 }
 
@@ -116,33 +116,39 @@ QString wrappedParagraph(QString paragraph)
     return text + paragraph + u'\n';
 }
 
-/// Numbers the steps in each section of a text document, and wraps its paragraphs anew, because the
-/// inserted values have changed the length of their lines. A line in capitals is a heading.
+/// Returns the lines of `block` with its paragraphs wrapped anew, because the inserted values have
+/// changed their length. Commands stay as they are.
+QString wrappedBlock(const QString &block)
+{
+    if (block.startsWith(kCommandIndent))
+        return block + u'\n';
+    QStringList paragraphs;
+    for (const QString &line : block.split(u'\n')) {
+        if (paragraphs.isEmpty() || line.trimmed().startsWith("- "_L1))
+            paragraphs.append(line);
+        else
+            paragraphs.last() += u' ' + line.trimmed();
+    }
+    QString text;
+    for (const QString &paragraph : std::as_const(paragraphs))
+        text += wrappedParagraph(paragraph);
+    return text;
+}
+
+/// Lays out a text document, whose blocks are separated by empty lines. A block in capitals is a
+/// heading, and gets a number if it begins with "#.".
 QString layOutText(const QString &document)
 {
-    QString text;
+    static const QRegularExpression emptyLines(u"\n{2,}"_s);
+    QStringList blocks;
     int stepCount = 0;
-    const QStringList lines = document.trimmed().split(u'\n');
-    for (qsizetype i = 0; i < lines.size(); ++i) {
-        if (lines[i].startsWith(kCommandIndent)) {
-            text += lines[i] + u'\n';
-        } else if (lines[i].isUpper()) {
-            text += lines[i] + u'\n';
-            stepCount = 0;
-        } else {
-            QString paragraph = lines[i];
-            if (paragraph.startsWith("#. "_L1))
-                paragraph.replace(0, 1, QString::number(++stepCount));
-            const QString indent = hangingIndent(paragraph);
-            const auto continuesParagraph = [&indent](const QString &line) {
-                return !line.isEmpty() && line.startsWith(indent) && hangingIndent(line) == indent;
-            };
-            while (continuesParagraph(lines.value(i + 1)))
-                paragraph += u' ' + lines[++i].trimmed();
-            text += wrappedParagraph(paragraph);
-        }
+    for (QString block : document.trimmed().split(emptyLines)) {
+        if (block.startsWith("#. "_L1))
+            block.replace(0, 1, QString::number(++stepCount));
+        const bool isHeading = block.isUpper() && !block.startsWith(u' ');
+        blocks.append(isHeading ? u'\n' + block + u'\n' : wrappedBlock(block));
     }
-    return text;
+    return blocks.join(u'\n');
 }
 
 } // namespace

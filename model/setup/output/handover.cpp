@@ -128,8 +128,7 @@ QList<HandoverStep> stepsForNodes(const ClusterPlan &plan, const RemainingWork &
     if (!work.existingNodes.isEmpty())
         steps.append({.section = u"restart"_s,
                       .recipient = Text::tr("Administrators of the existing nodes"),
-                      .task = Text::tr("Change and restart one node at a time. For another time "
-                                       "zone or cluster domain, stop all nodes first."),
+                      .task = Text::tr("Follow UPDATE.txt."),
                       .nodes = work.existingNodes});
     if (!homesElsewhere(plan, work.existingNodes, work.delivery).isEmpty())
         steps.last().task +=

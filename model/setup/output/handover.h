@@ -4,7 +4,7 @@
 /// Works out who gets which files in which order, after bundles or folders have been written. The
 /// runbook and the window both show these steps.
 
-#include "setup/output/starthere.h"
+#include "setup/output/nodeinstructions.h"
 #include "setup/prerequisites/readiness.h"
 
 #include <optional>

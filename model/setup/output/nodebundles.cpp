@@ -5,7 +5,6 @@
 #include "base/plan/storedplan.h"
 #include "base/support/languages.h"
 #include "base/support/sha256.h"
-#include "base/support/shellquote.h"
 #include "setup/output/bundle.h"
 #include "setup/output/documenttemplate.h"
 #include "setup/output/linediff.h"
@@ -107,9 +106,19 @@ QByteArray hostsFileLines(const ClusterPlan &plan)
     return lines.isEmpty() ? QByteArray() : (lines.join(u'\n') + u'\n').toUtf8();
 }
 
-QString shellQuotedInstallationFolder(const NodePlan &node)
+QString timeOfDeploymentAsText(const QString &id)
 {
-    return node.home.isEmpty() ? u"\"$DAS_HOME\""_s : shellQuoted(node.home);
+    return timeOfDeploymentId(id).toString(u"yyyy-MM-dd HH:mm 'UTC'"_s);
+}
+
+bool isOnlyDashboard(const NodePlan &node)
+{
+    return node.roles == Roles(Role::Dashboard);
+}
+
+bool ownsIndexShards(const ProductProfile &profile, const NodePlan &node)
+{
+    return node.roles.testFlag(Role::Indexer) && !profile.traits.indexNodeIdPaths.isEmpty();
 }
 
 QString serviceName(const NodePlan &node)
@@ -157,7 +166,8 @@ QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const ChangeSe
 {
     const EnglishTextScope english;
     QList<BundleFile> files{
-        {kStartHereFileName, startHere(m_needs, node, changes, stamp, delivery)}};
+        {kStartHereFileName, startHere(m_needs, node, changes, stamp, delivery)},
+        {kUpdateFileName, updateInstructions(m_needs, node, stamp, delivery)}};
     QList<BundleFile> originals;
     for (const auto &[record, contents, original] : changes.bundledFiles) {
         if (contents)

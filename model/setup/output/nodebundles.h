@@ -19,9 +19,18 @@ bool looksLikeIpAddress(const QString &text);
 /// the names of the nodes.
 QByteArray hostsFileLines(const ClusterPlan &plan);
 
-/// Returns the node's installation folder, quoted as one shell word, or "$DAS_HOME" if the plan has
-/// none.
-QString shellQuotedInstallationFolder(const NodePlan &node);
+/// The installation folder as one word of a command in a node's instructions.
+inline const QString kHomeVariable = u"\"$DAS_HOME\""_s;
+
+/// Returns the time of the deployment `id` as documents name it, such as "2027-01-04 13:27 UTC".
+QString timeOfDeploymentAsText(const QString &id);
+
+/// Returns true if `node` has no role but the dashboard, so that it can restart alone.
+bool isOnlyDashboard(const NodePlan &node);
+
+/// Returns true if `node` keeps shards of the index after it has left the cluster, unless it passes
+/// them on (facts: event store, removed indexer).
+bool ownsIndexShards(const ProductProfile &profile, const NodePlan &node);
 
 /// Returns the name of the systemd service of the node.
 QString serviceName(const NodePlan &node);

@@ -59,7 +59,7 @@ QStringList sparkSymlinkCommands(const NodeNeeds &needs, const NodePlan &node)
     const QString serverFolder = needs.profile().analyticsFolder();
     QMap<QString, QStringList> pathsByTarget;
     for (const SparkLink &link : needs.sparkLinks(node)) {
-        QString target = shellQuotedInstallationFolder(node);
+        QString target = kHomeVariable;
         if (link.leadsToServer && !serverFolder.isEmpty())
             target += u'/' + serverFolder;
         pathsByTarget[target].append(shellQuoted(link.path));

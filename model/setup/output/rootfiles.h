@@ -18,7 +18,8 @@ namespace das {
 QMap<QString, QByteArray> filesForRoot(const NodeNeeds &needs, const NodePlan &node,
                                        const ChangeSet &changes);
 
-/// Returns at most two commands, which create NodeNeeds::sparkLinks() and their folders.
+/// Returns at most two commands, which create NodeNeeds::sparkLinks() and their folders. They
+/// need the variable DAS_HOME.
 QStringList sparkSymlinkCommands(const NodeNeeds &needs, const NodePlan &node);
 
 } // namespace das

@@ -199,11 +199,17 @@ QVariantMap settingValues(const ProductProfile &profile, const ClusterPlan &plan
     const QStringList purgedTables = plannedPurgedTables(profile);
     const std::optional<Role> memberRole = plan.cluster.wellKnownMembers;
     const int retentionDays = plan.eventStore.eventRetentionDays;
+    const QList<QStringList> startGroups = firstStartOrder(plan);
     return {
         {u"hasKeystore"_s, hasKeystoreFile(plan)},
         {u"hasOwnAdminPassword"_s, plan.security.hasCustomAdminPassword},
         {u"hasClients"_s, !plan.nodesWith(Role::Receiver).isEmpty()},
-        {u"waitsForPeers"_s, profile.traits.startupWaitsForPeers},
+        {u"waitsForPeers"_s,
+         profile.traits.startupWaitsForPeers &&
+             std::ranges::any_of(startGroups,
+                                 [](const QStringList &ids) { return ids.size() > 1; })},
+        {u"firstNode"_s, plan.nodes.size() > 1 ? startGroups.first().first() : QString()},
+        {u"firstReceiver"_s, plan.nodesWith(Role::Receiver).value(0).id},
         {u"hasStandby"_s, plan.nodesWith(Role::Receiver).size() > 1},
         {u"loadBalancer"_s, plan.cluster.loadBalancerHostName},
         {u"wellKnownRole"_s, memberRole ? roleName(*memberRole) : QString()},

@@ -286,8 +286,8 @@ bool isOrdinaryFolder(const FolderRun &run, const ChangeSet &changes)
     const NodeInstallation &state = *run.installed.find(changes.nodeId);
     if (!state.isInstalled || state.hasRun || !state.editedPaths().isEmpty())
         return false;
-    QSet<QString> paths{QString(), kRecordPath, kOriginalsFolder, kBackupFolderName,
-                        kStartHereFileName};
+    QSet<QString> paths{QString(),         kRecordPath,        kOriginalsFolder,
+                        kBackupFolderName, kStartHereFileName, kUpdateFileName};
     for (const BundledFile &file : changes.bundledFiles)
         paths += {file.record.path, file.record.path.section(u'/', 0, -2)};
     const QString home = realFolderPath(run.folderOf(changes.nodeId));
@@ -450,11 +450,9 @@ Outcome outcomeOfFinishedFolderRun(const DeploymentResult &result, DeploymentKin
     if (kind != DeploymentKind::Undo)
         return {.headline = Text::tr("Nothing was changed")};
     const bool keepsNodes = result.review && !result.review->risks.contains(Risk::RemoveCluster);
-    return outcomeOfUndo(
-        result,
-        keepsNodes
-            ? Text::tr("To restart a running node, follow the first steps of its START-HERE.txt.")
-            : QString());
+    return outcomeOfUndo(result, keepsNodes
+                                     ? Text::tr("To restart a running node, follow its UPDATE.txt.")
+                                     : QString());
 }
 
 } // namespace

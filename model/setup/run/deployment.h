@@ -33,7 +33,7 @@ struct RunRequest {
     /// The IDs of the nodes that the user has excluded from this deployment.
     QStringList skippedNodes = {};
     /// The known state of the databases, the other services and the jars. A deployment in folders
-    /// writes it into START-HERE.txt and the runbook.
+    /// writes it into the runbook.
     Readiness readiness = {};
     /// The DeploymentResult::failedTests of a dry run, if the user has chosen to go on anyway.
     QStringList acceptedFailures = {};

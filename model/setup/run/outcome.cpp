@@ -73,22 +73,11 @@ Outcome outcomeInFolders(const DeploymentResult &result)
     if (std::ranges::count(work.readiness.rows, ReadinessRow::State::Failing,
                            &ReadinessRow::state) > 0)
         outcome.severity = Outcome::Severity::Warning;
-    const bool changesTimeZone = result.review && !result.review->timeZoneWarning.isEmpty();
-    if (changesTimeZone)
-        outcome.details.append(
-            Text::tr("The time zone has changed, so first stop the servers of all nodes: %1")
-                .arg(u"sh das-setup/node.sh stop"_s));
     if (!work.existingNodes.isEmpty())
-        outcome.details.append(
-            changesTimeZone
-                ? Text::tr("To start a node with its roles, run this in its folder on its host: %1")
-                      .arg(u"sh das-setup/node.sh start"_s)
-                : Text::tr(
-                      "To restart a running node, follow the first steps of its START-HERE.txt."));
+        outcome.details.append(Text::tr("To restart a running node, follow its UPDATE.txt."));
     if (!work.startGroups.isEmpty())
-        outcome.details.append(Text::tr("To prepare the host of a new node and start it, follow "
-                                        "\"%1\" in its START-HERE.txt.")
-                                   .arg(u"The first installation"_s));
+        outcome.details.append(
+            Text::tr("To prepare the host of a new node and start it, follow its START-HERE.txt."));
     return outcome;
 }
 

@@ -176,6 +176,7 @@ private slots:
         QVERIFY2(installRun.exitCode == 0, installRun.err.constData());
         // The installation adds its record and its instructions, and changes nothing else.
         QVERIFY(QFile::remove(home(node) + u"/START-HERE.txt"_s));
+        QVERIFY(QFile::remove(home(node) + u"/UPDATE.txt"_s));
         QVERIFY(QDir(home(node) + u"/das-setup"_s).removeRecursively());
         QCOMPARE(test::firstDifference(
                      test::withoutModificationTimes(test::snapshotTree(home(node))), expected),

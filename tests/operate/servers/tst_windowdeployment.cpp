@@ -126,7 +126,7 @@ class TestWindowDeployment : public QObject {
         const test::FolderSnapshot currentSnapshot = snapshotFilesOnAllHosts();
         for (const auto &[name, entry] : currentSnapshot.asKeyValueRange()) {
             if (entry.content != before.value(name).content && !name.contains("/das-setup/"_L1) &&
-                !name.endsWith("/START-HERE.txt"_L1))
+                !name.endsWith("/START-HERE.txt"_L1) && !name.endsWith("/UPDATE.txt"_L1))
                 files.append(name.section(u'/', 0, 0) + u'/' + name.section(u'/', 2));
         }
         files.sort();

@@ -62,7 +62,8 @@ public:
         Files files = test::readFilesBelow(path(u"homes"_s));
         files.removeIf([](Files::iterator file) {
             return file.key().contains("/das-setup"_L1) ||
-                   file.key().endsWith("/START-HERE.txt"_L1);
+                   file.key().endsWith("/START-HERE.txt"_L1) ||
+                   file.key().endsWith("/UPDATE.txt"_L1);
         });
         return files;
     }

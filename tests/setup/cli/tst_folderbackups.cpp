@@ -63,7 +63,8 @@ class TestFolderBackups : public QObject {
         test::FolderSnapshot files =
             test::withoutModificationTimes(test::snapshotTree(m_pair->path(node)));
         files.removeIf([](test::FolderSnapshot::iterator file) {
-            return file.key().startsWith("das-setup"_L1) || file.key() == "START-HERE.txt"_L1;
+            return file.key().startsWith("das-setup"_L1) || file.key() == "START-HERE.txt"_L1 ||
+                   file.key() == "UPDATE.txt"_L1;
         });
         return files;
     }

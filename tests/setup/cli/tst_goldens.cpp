@@ -131,7 +131,7 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
 Outputs readableOutputs(const QString &variant, Outputs outputs)
 {
     static const QRegularExpression readableName(
-        u"^sample/(minimum-ha|fully-distributed)/(plan.json|check.json|cluster/.*|[^/]+/(changes.diff|START-HERE.txt))$"_s);
+        u"^sample/(minimum-ha|fully-distributed)/(plan.json|check.json|cluster/.*|[^/]+/(changes.diff|START-HERE.txt|UPDATE.txt))$"_s);
     outputs.removeIf([&variant](const Outputs::iterator &output) {
         return !readableName.match(variant + u'/' + output.key()).hasMatch();
     });

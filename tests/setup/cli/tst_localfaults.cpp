@@ -198,7 +198,7 @@ private slots:
     {
         const QString home = m_plan.nodes[1].home;
         const auto instructionsWithoutId = [&] {
-            static const QRegularExpression idPattern(uR"(\d{8}T\d{9}Z)"_s);
+            static const QRegularExpression idPattern(uR"(\d{8}T\d{9}Z\s+of\s+\S+\s+\S+)"_s);
             return QString::fromUtf8(readFile(home + u"/START-HERE.txt"_s).value_or(QByteArray()))
                 .remove(idPattern);
         };

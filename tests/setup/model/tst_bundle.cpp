@@ -294,7 +294,8 @@ private slots:
         for (const ChangeSet &changes : m_changes) {
             QList<BundleFile> filesInDasSetupFolder = bundleFiles(changes);
             filesInDasSetupFolder.removeIf([](const BundleFile &file) {
-                return !file.path.startsWith("das-setup/"_L1) && file.path != kStartHereFileName;
+                return !file.path.startsWith("das-setup/"_L1) && file.path != kStartHereFileName &&
+                       file.path != kUpdateFileName;
             });
             QVERIFY(!filesInDasSetupFolder.isEmpty());
             files += filesInDasSetupFolder;

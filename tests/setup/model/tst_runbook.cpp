@@ -259,20 +259,23 @@ private slots:
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
         const NodeNeeds needs(*profileById(plan.product), plan);
         const QString instructions =
-            QString::fromUtf8(startHere(needs, plan.nodes[1], {}, {}, Delivery::Bundle))
+            QString::fromUtf8(startHere(needs, plan.nodes[1], {}, {}, Delivery::Bundle) +
+                              updateInstructions(needs, plan.nodes[1], {}, Delivery::Bundle))
                 .simplified();
         for (const Delivery delivery : {Delivery::Bundle, Delivery::Folder}) {
             const QString text = textOf(plan, {delivery});
             for (const QString &risk :
-                 {u"Restart one node at a time, and the active receiver last."_s,
-                  u"A receiver loses events while it stops and starts"_s,
-                  u"Two first starts at once break one of them"_s,
-                  u"before the first commit to Subversion has ended"_s, u"das-setup reindex"_s}) {
+                 {u"all nodes stop together, for some minutes"_s,
+                  u"Without this step, events are lost"_s, u"keep up to 32,768 events each"_s,
+                  u"counts of the last minute are lost"_s,
+                  u"before the first commit to Subversion has ended"_s}) {
                 QVERIFY2(text.count(risk) == 1, qPrintable(risk));
                 QVERIFY2(instructions.contains(risk), qPrintable(risk));
             }
-            QVERIFY(!text.contains("node.sh"_L1)); // Only START-HERE.txt has those commands.
+            QVERIFY(!text.contains("one node at a time"_L1));
+            QVERIFY(!text.contains("node.sh"_L1)); // Only the nodes' texts have those commands.
         }
+        QVERIFY(textOf(plan).contains("das-setup reindex"_L1));
         QVERIFY(!textOf(m_plan).contains("das-setup reindex"_L1)); // DAS 3.0.0 cannot do that.
     }
 

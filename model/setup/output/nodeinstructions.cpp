@@ -1,4 +1,4 @@
-#include "setup/output/starthere.h"
+#include "setup/output/nodeinstructions.h"
 
 #include "base/pack/applications.h"
 #include "base/pack/jars.h"
@@ -7,23 +7,23 @@
 #include "base/profile/hostneeds.h"
 #include "base/profile/startline.h"
 #include "base/support/languages.h"
-#include "base/support/oneline.h"
 #include "base/support/shellquote.h"
 #include "setup/output/clientsteps.h"
 #include "setup/output/documenttemplate.h"
 #include "setup/output/nodebundles.h"
 #include "setup/output/rootfiles.h"
+#include "setup/records/noderecord.h"
 
 #include <QDir>
 #include <QFileInfo>
+
+#include <algorithm>
 
 namespace das {
 
 namespace {
 
-constexpr qsizetype kMaxListedNames = 3;
-
-/// Returns the values that say when `node` starts for the first time.
+/// Returns the values that say when `node` starts.
 QVariantMap startOrderValues(const NodeNeeds &needs, const NodePlan &node)
 {
     const ClusterPlan &plan = needs.plan();
@@ -43,9 +43,11 @@ QVariantMap startOrderValues(const NodeNeeds &needs, const NodePlan &node)
     const QString committer = firstCommitterId(plan);
     return {{u"startsFirst"_s, hasOtherNodes && earlierNodes.isEmpty()},
             {u"firstNode"_s, earlierNodes.value(0).id},
-            {u"probes"_s, probes.join(u" || "_s)},
+            {u"firstPort"_s, earlierNodes.value(0).port},
+            // The port opens minutes before the first commit has ended.
+            {u"probes"_s, committer.isEmpty() ? probes.join(u" || "_s) : QString()},
             {u"makesFirstCommit"_s, hasOtherNodes && committer == node.id},
-            {u"waitsForCommit"_s, !committer.isEmpty()},
+            {u"waitsForCommit"_s, !committer.isEmpty() && committer != node.id},
             {u"partner"_s, partners.value(0)}};
 }
 
@@ -75,9 +77,10 @@ QStringList missingJarTexts(const ProductProfile &profile, const ClusterPlan &pl
 {
     QStringList texts;
     const auto add = [&texts](const QString &folder, const JarDownloadInfo &jar) {
-        const QString source =
-            jar.mavenCoordinates.isEmpty() ? QString(jar.page) : u"Maven Central"_s;
-        texts.append(u"%1/%2 (%3)"_s.arg(folder, jar.name, source));
+        const QString source = jar.mavenCoordinates.isEmpty()
+                                   ? QString(jar.page)
+                                   : u"Maven Central (%1)"_s.arg(jar.mavenCoordinates);
+        texts.append(u"%1/%2, from %3"_s.arg(folder, jar.name, source));
     };
     for (const DatabaseConnection &connection : connectionsWithoutDriver(plan)) {
         if (!changes.drivers.pathByType.contains(connection.type->name))
@@ -109,13 +112,15 @@ QVariantMap requirementValues(const NodeNeeds &needs, const NodePlan &node,
     const bool isAnalyzer = node.roles.testFlag(Role::Analyzer);
     const QString pack = plan.source.endsWith(".zip"_L1) ? QFileInfo(plan.source).fileName()
                                                          : profile.id + u".zip"_s;
-    const QString jdk = needs.javaHome(node);
-    QStringList services;
+    QVariantList services;
     for (const NetworkEndpoint &service : needs.services()) {
-        if (service.mustBeOpen)
-            services.append(service.host + u':' + service.port);
+        const QVariantMap row{
+            {u"purpose"_s, service.purpose}, {u"host"_s, service.host}, {u"port"_s, service.port}};
+        if (service.mustBeOpen && !services.contains(row))
+            services.append(row);
     }
-    services.removeDuplicates();
+    const QStringList missingJars = missingJarTexts(profile, plan, changes);
+    const QStringList linkCommands = sparkSymlinkCommands(needs, node);
     // Spark's executors fail if the host cannot resolve its own name (facts: spark, own host name).
     const QString ownAddress =
         runsSparkWorker(plan, node) && looksLikeIpAddress(node.ip) ? node.ip : QString();
@@ -126,71 +131,93 @@ QVariantMap requirementValues(const NodeNeeds &needs, const NodePlan &node,
             {u"disk"_s, (workingSpaceMegabytes(plan, node) + 1023) / 1024},
             {u"packName"_s, pack},
             {u"pack"_s, shellQuoted(pack)},
-            {u"jdk"_s, jdk.isEmpty() ? u"/usr/lib/jvm/java-8-openjdk-amd64"_s : shellQuoted(jdk)},
             {u"owner"_s, plan.ssh.owner.isEmpty() ? u"wso2"_s : shellQuoted(plan.ssh.owner)},
-            {u"missingJars"_s, missingJarTexts(profile, plan, changes).join(u", "_s)},
-            {u"services"_s, joinNamesUpTo(services, kMaxListedNames)},
+            {u"hasMissingJars"_s, !missingJars.isEmpty()},
+            {u"missingJars"_s, missingJars},
+            {u"hasServices"_s, !services.isEmpty()},
+            {u"services"_s, services},
             {u"ports"_s, portsByPeers(portsToOpen(profile, plan, node), plan)},
             {u"closedPorts"_s, closedPorts.join(u' ')},
             {u"needsSingleInterface"_s, isAnalyzer && !profile.traits.readsSparkLocalIp},
             {u"needsEqualTimeZones"_s, plan.cluster.timeZone.isEmpty() && plan.nodes.size() > 1},
             {u"hasHostNames"_s, !needs.hostsLines().isEmpty()},
             {u"ownAddress"_s, ownAddress},
-            {u"hasHostsCommand"_s, !needs.hostsLines().isEmpty() || !ownAddress.isEmpty()},
-            {u"linkCommands"_s, sparkSymlinkCommands(needs, node)}};
+            {u"hasLinks"_s, !linkCommands.isEmpty()},
+            {u"linkCommands"_s, linkCommands}};
 }
 
-/// Returns the values for the steps around a restart (facts: event processing, lost events; event
-/// store, interrupted indexing).
-QVariantMap restartValues(const NodeNeeds &needs, const NodePlan &node)
+/// Returns the values for the first start, above all for the way without node.sh.
+QVariantMap firstStartValues(const ProductProfile &profile, const ClusterPlan &plan,
+                             const NodePlan &node, const ChangeSet &changes)
 {
-    const QStringList eventPorts =
-        node.roles.testFlag(Role::Receiver) ? needs.eventPorts(node) : QStringList();
-    return {{u"eventPorts"_s, eventPorts.join(u',')},
-            // Two nodes on one host must not share a table of the firewall.
-            {u"table"_s, u"das"_s + eventPorts.value(0)},
-            {u"canReindex"_s, !needs.profile().traits.hasAnalyticsFileSystem}};
-}
-
-/// Returns the values that name the node, its folders and its commands. Those that are used in
-/// commands are quoted for the shell.
-QVariantMap nodeValues(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node,
-                       const ChangeSet &changes)
-{
-    const QString home = shellQuotedInstallationFolder(node);
-    const QString homeText = node.home.isEmpty() ? u"$DAS_HOME"_s : node.home;
-    const QString serverFolder = QDir::cleanPath(homeText + u'/' + profile.analyticsFolder());
     const QString committer = plan.deploymentSync.autoCommitNodeId;
+    const bool usesSubversion =
+        plan.deploymentSync.kind == DeploymentSyncKind::Svn && plan.node(committer) != nullptr;
     QStringList deletedFiles;
     for (const QString &path : changes.deletedPaths())
-        deletedFiles.append(home + u'/' + shellQuoted(path));
+        deletedFiles.append(kHomeVariable + u'/' + shellQuoted(path));
     return {
-        {u"node"_s, node.id},
-        {u"cluster"_s, clusterDisplayName(plan)},
-        {u"product"_s, profile.title},
-        {u"productId"_s, profile.id},
-        {u"address"_s, isStandalone(plan) && !node.hostName.isEmpty() ? node.hostName : node.ip},
-        {u"roles"_s, node.roles ? roleNames(node.roles).join(u", "_s) : u"none"_s},
-        {u"zip"_s, shellQuoted(node.id + u".zip"_s)},
-        {u"hasHome"_s, !node.home.isEmpty()},
-        {u"home"_s, home},
-        {u"homeText"_s, homeText},
-        {u"service"_s, serviceName(node)},
-        {u"rootFolder"_s, u"~root/"_s + serviceName(node)},
         {u"deletedFiles"_s, deletedFiles.join(u' ')},
         {u"startCommand"_s, startCommandLine(profile, node, changes.areRolesSetInStartScript)},
         {u"consoleUrl"_s, consoleUrl(profile, plan, node)},
-        {u"logFile"_s, logFile(profile)},
         {u"artifactFolder"_s, artifactFolder(profile)},
-        {u"vaultFolder"_s, plan.cluster.usesSecureVault ? serverFolder : QString()},
         // The launcher's command "start" appends its own -DdisableMl=false (facts: launcher,
         // flags).
         {u"hasMachineLearner"_s,
          javaPropertiesForRoles(profile, node.roles).contains(u"disableMl"_s)},
         {u"launcher"_s, profile.launcher},
+        {u"usesSubversion"_s, usesSubversion},
         // Without node.sh, nothing else guards the checkout (facts: subversion, first checkout).
-        {u"holdsApplications"_s, plan.deploymentSync.kind == DeploymentSyncKind::Svn &&
-                                     committer != node.id && plan.node(committer) != nullptr}};
+        {u"holdsApplications"_s, usesSubversion && committer != node.id}};
+}
+
+/// Returns the values for the steps of a restart (facts: event processing, full stop).
+QVariantMap restartValues(const NodeNeeds &needs, const NodePlan &node)
+{
+    const ClusterPlan &plan = needs.plan();
+    const QStringList eventPorts =
+        node.roles.testFlag(Role::Receiver) ? needs.eventPorts(node) : QStringList();
+    const QString firstReceiver = plan.nodesWith(Role::Receiver).value(0).id;
+    return {{u"eventPorts"_s, eventPorts.join(u',')},
+            // Two nodes on one host must not share a table of the firewall.
+            {u"table"_s, u"das"_s + eventPorts.value(0)},
+            {u"hasReceivers"_s, !firstReceiver.isEmpty()},
+            {u"earlierReceiver"_s, firstReceiver == node.id ? QString() : firstReceiver},
+            {u"hasOtherNodes"_s, plan.nodes.size() > 1},
+            {u"isOnlyDashboard"_s, plan.nodes.size() > 1 && isOnlyDashboard(node)},
+            {u"hasDashboardNodes"_s, std::ranges::any_of(plan.nodes, isOnlyDashboard)},
+            {u"rolelessCommand"_s, ownsIndexShards(needs.profile(), node)
+                                       ? startCommandLine(needs.profile(), NodePlan(), false)
+                                       : QString()}};
+}
+
+/// Returns the values of both texts. Those that are used in commands are quoted for the shell.
+QVariantMap commonValues(const NodeNeeds &needs, const NodePlan &node, const BundleStamp &stamp,
+                         Delivery delivery)
+{
+    const ProductProfile &profile = needs.profile();
+    const ClusterPlan &plan = needs.plan();
+    const QString jdk = needs.javaHome(node);
+    const QString serverFolder = QDir::cleanPath(u"$DAS_HOME/"_s + profile.analyticsFolder());
+    QVariantMap values{
+        {u"node"_s, node.id},
+        {u"cluster"_s, clusterDisplayName(plan)},
+        {u"product"_s, profile.title},
+        {u"address"_s, isStandalone(plan) && !node.hostName.isEmpty() ? node.hostName : node.ip},
+        {u"roles"_s, roleNames(node.roles).join(u", "_s)},
+        {u"bundle"_s, stamp.deployment},
+        {u"time"_s, timeOfDeploymentAsText(stamp.deployment)},
+        {u"isFolder"_s, delivery == Delivery::Folder},
+        {u"zip"_s, shellQuoted(node.id + u".zip"_s)},
+        {u"jdk"_s, jdk.isEmpty() ? u"/usr/lib/jvm/java-8-openjdk-amd64"_s : shellQuoted(jdk)},
+        {u"hasHome"_s, !node.home.isEmpty()},
+        {u"home"_s, shellQuoted(node.home.isEmpty() ? u"/opt/"_s + profile.id : node.home)},
+        {u"service"_s, serviceName(node)},
+        {u"rootFolder"_s, u"~root/"_s + serviceName(node)},
+        {u"logFile"_s, logFile(profile)},
+        {u"vaultFolder"_s, plan.cluster.usesSecureVault ? serverFolder : QString()}};
+    values.insert(startOrderValues(needs, node));
+    return values;
 }
 
 } // namespace
@@ -199,17 +226,23 @@ QByteArray startHere(const NodeNeeds &needs, const NodePlan &node, const ChangeS
                      const BundleStamp &stamp, Delivery delivery)
 {
     const EnglishTextScope english;
-    QVariantMap values = nodeValues(needs.profile(), needs.plan(), node, changes);
+    QVariantMap values = commonValues(needs, node, stamp, delivery);
     values.insert(requirementValues(needs, node, changes));
-    values.insert(startOrderValues(needs, node));
-    values.insert(restartValues(needs, node));
-
+    values.insert(firstStartValues(needs.profile(), needs.plan(), node, changes));
     const bool isFolder = delivery == Delivery::Folder;
-    values.insert({{u"bundle"_s, stamp.deployment},
-                   {u"hasNotes"_s, !changes.notes.isEmpty()},
+    values.insert({{u"hasNotes"_s, !changes.notes.isEmpty()},
                    {u"isNew"_s, isFolder || changes.fitsProductPack()},
-                   {u"isFolder"_s, isFolder}});
+                   {u"needsPack"_s, !isFolder && changes.fitsProductPack()}});
     return renderDocument(kStartHereFileName, values);
+}
+
+QByteArray updateInstructions(const NodeNeeds &needs, const NodePlan &node,
+                              const BundleStamp &stamp, Delivery delivery)
+{
+    const EnglishTextScope english;
+    QVariantMap values = commonValues(needs, node, stamp, delivery);
+    values.insert(restartValues(needs, node));
+    return renderDocument(kUpdateFileName, values);
 }
 
 } // namespace das

@@ -12,7 +12,7 @@
 
 using namespace Qt::StringLiterals;
 
-namespace das::tst_starthere {
+namespace das::tst_nodeinstructions {
 
 namespace {
 
@@ -23,6 +23,13 @@ QString instructionsFor(const ClusterPlan &plan, const QString &node,
 {
     const NodeNeeds needs(*profileById(plan.product), plan);
     return QString::fromUtf8(startHere(needs, *plan.node(node), changes, kStamp, delivery));
+}
+
+QString updateFor(const ClusterPlan &plan, const QString &node,
+                  Delivery delivery = Delivery::Bundle)
+{
+    const NodeNeeds needs(*profileById(plan.product), plan);
+    return QString::fromUtf8(updateInstructions(needs, *plan.node(node), kStamp, delivery));
 }
 
 /// Returns `plan` with every option that makes the text longer.
@@ -75,78 +82,101 @@ bool hasInOrder(const QString &text, const QStringList &parts)
 
 } // namespace
 
-/// Tests what START-HERE.txt and the other files for a node's administrator say.
+/// Tests what START-HERE.txt, UPDATE.txt and the other files for a node's administrator say.
 /// tests/hosts/stranger.py runs their commands.
-class TestStartHere : public QObject {
+class TestNodeInstructions : public QObject {
     Q_OBJECT
 
     const ClusterPlan m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
 
 private slots:
-    void text_fits_a_terminal_and_needs_neither_runbook_nor_plan()
+    void texts_fit_a_terminal_and_need_neither_runbook_nor_plan_nor_acceptance()
     {
-        static const QRegularExpression sendersFile(u"\\b(runbook|plan)\\b"_s);
+        static const QRegularExpression forbidden(u"\\b(runbook|plan)\\b|--accept|\\d more"_s);
         for (const ClusterPlan &plan : plansOfAllKinds()) {
             const NodeNeeds needs(*profileById(plan.product), plan);
             for (const NodePlan &node : plan.nodes) {
                 for (const Delivery delivery : {Delivery::Bundle, Delivery::Folder}) {
                     const QString text =
-                        QString::fromUtf8(startHere(needs, node, {}, kStamp, delivery));
-                    QVERIFY2(!text.contains(sendersFile), qPrintable(text));
+                        QString::fromUtf8(startHere(needs, node, {}, kStamp, delivery) +
+                                          updateInstructions(needs, node, kStamp, delivery));
+                    QVERIFY2(!text.contains(forbidden), qPrintable(text));
                     for (const QString &line : text.split(u'\n'))
-                        QVERIFY2(line.size() <= 100 || line.startsWith("       "_L1),
+                        QVERIFY2(line.size() <= 100 || line.startsWith("    "_L1),
                                  qPrintable(line));
                 }
             }
         }
     }
 
-    void text_names_the_cluster_and_everything_that_the_host_needs()
+    void first_text_has_everything_that_the_host_needs_and_no_restart()
     {
         ClusterPlan plan = m_plan;
         plan.name = u"Orders"_s;
-        QVERIFY(hasInOrder(instructionsFor(plan, u"receiver2"_s),
-                           {u"Node receiver2 of the cluster Orders"_s, kStamp.deployment,
-                            u"lib/mysql-connector-java-5.1.49.jar (Maven Central)"_s,
-                            u"repository/components/dropins/svnkit-all-1.8.7.wso2v1.jar"_s,
-                            u"JDK of Java 8"_s, u"the sender's wso2das-3.0.0.zip"_s,
-                            u"connections to 192.0.2.53:3306, hbase1.example.com:2181"_s,
-                            u"for publishers: TCP 7611 7711 9611 9711."_s,
-                            u"sh bin/wso2server.sh -receiverNode start"_s,
-                            u"https://192.0.2.21:9443/carbon"_s}));
+        const QString text = instructionsFor(plan, u"receiver2"_s);
+        QVERIFY(
+            hasInOrder(text, {u"receiver2 of the cluster Orders"_s, kStamp.deployment,
+                              u"follow UPDATE.txt"_s, u"wso2das-3.0.0.zip from the sender"_s,
+                              u"JDK of Java 8"_s, u"able to read both zips, and to write here"_s,
+                              u"MySQL at 192.0.2.53:3306"_s, u"hbase1.example.com:2181"_s,
+                              u"Subversion at"_s, u"for publishers: 7611 7711 9611 9711"_s,
+                              u"1. PREPARE THE HOST, AS ROOT"_s, u"4. ADD THE MISSING JARS"_s,
+                              u"lib/mysql-connector-java-5.1.49.jar, from Maven Central"_s,
+                              u"repository/components/dropins/svnkit-all-1.8.7.wso2v1.jar"_s,
+                              u"https://192.0.2.21:9443/carbon"_s,
+                              u"sh bin/wso2server.sh -receiverNode start"_s}));
+        QVERIFY(!text.contains("iptables"_L1) && !text.contains(" undo "_L1));
+        QCOMPARE(text.count(plan.node(u"receiver2"_s)->home + u'\n'), 1);
     }
 
-    void change_comes_first_with_the_cures_for_a_restart()
+    void change_is_a_full_stop_behind_closed_ports()
+    {
+        QVERIFY(hasInOrder(
+            updateFor(m_plan, u"receiver2"_s),
+            {u"mkdir -m 700"_s, u"--check"_s, u"node.sh install"_s, u"all nodes stop together"_s,
+             u"even those whose files stay the same"_s, u"nft 'add table"_s,
+             u"iptables -I INPUT -p tcp -m multiport --dports 7611,7711,9611,9711"_s,
+             u"node.sh\" stop"_s, u"lets receiver1 go first"_s, u"node.sh\" start"_s,
+             u"receiver1 has had its ports open for a minute"_s, u"nft delete table"_s,
+             u"iptables -D"_s, u"node.sh\" status"_s, u"undo "_s + kStamp.deployment}));
+        const QString first = updateFor(m_plan, u"receiver1"_s);
+        QVERIFY(hasInOrder(first, {u"This node stops last"_s, u"This node starts first"_s}));
+        QVERIFY(!first.simplified().contains("open for a minute"_L1));
+        QVERIFY(!updateFor(m_plan, u"indexer1"_s).contains("iptables"_L1));
+        QVERIFY(!updateFor(m_plan, u"indexer1"_s).contains("alone"_L1));
+        QVERIFY(hasInOrder(updateFor(m_plan, u"dashboard"_s), {u"restart dashboard alone"_s}));
+        QVERIFY(!updateFor(m_plan, u"receiver1"_s, Delivery::Folder).contains("unzip"_L1));
+    }
+
+    void only_an_indexer_with_shards_passes_them_on_when_it_leaves()
     {
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
-        QVERIFY(hasInOrder(instructionsFor(plan, u"receiver2"_s),
-                           {u"mkdir -m 700"_s, u"node.sh install"_s, u"active receiver last"_s,
-                            u"stop all nodes"_s, u"nft 'add table"_s,
-                            u"iptables -I INPUT -p tcp -m multiport --dports 7611,7711,9611,9711"_s,
-                            u"node.sh stop"_s, u"node.sh start"_s, u"nft delete table"_s,
-                            u"iptables -D"_s, u"das-setup reindex"_s, u"restarts the server"_s,
-                            u"node.sh undo "_s + kStamp.deployment, u"FIRST INSTALLATION"_s}));
-        QVERIFY(!instructionsFor(plan, u"indexer1"_s).contains("iptables"_L1));
-        QVERIFY(!instructionsFor(m_plan, u"indexer1"_s).contains("reindex"_L1)); // 3.0.0 cannot.
+        const QString option = u"-DdisableIndexing=true"_s;
+        QVERIFY(hasInOrder(updateFor(plan, u"indexer1"_s),
+                           {u"LEAVES THE CLUSTER"_s, u"node.sh\" stop"_s, option, u"undo all"_s}));
+        QVERIFY(!updateFor(plan, u"analyzer1"_s).contains(option));
+        QVERIFY(!updateFor(m_plan, u"indexer1"_s).contains(option)); // 3.0.0 has no shards.
     }
 
-    void both_ways_wait_for_the_first_node_and_its_commit()
+    void both_ways_wait_for_the_first_node_its_commit_and_the_applications()
     {
+        const QString withoutScript = u"DO NOT WANT TO RUN OUR SCRIPT"_s;
         QVERIFY(hasInOrder(instructionsFor(m_plan, u"receiver1"_s),
-                           {u"This node starts first"_s, u"report the commit"_s,
-                            u"Without the script"_s, u".svn/wc.db; do sleep"_s}));
-        const QStringList wait{u"Wait for receiver1"_s, u"Cannot start User Manager Core"_s,
-                               u"/dev/tcp/%1/4000"_s.arg(m_plan.node(u"receiver1"_s)->ip),
-                               u"node.sh start"_s, u"Without the script"_s};
+                           {u"This node starts first"_s, u"Report that"_s, withoutScript,
+                            u".svn/wc.db\"; do sleep"_s}));
         const QString text = instructionsFor(m_plan, u"receiver2"_s);
-        QVERIFY(hasInOrder(text, wait));
-        QVERIFY(hasInOrder(text, {u"until receiver1 reports its commit"_s, u"'*.car'"_s,
-                                  u"sh bin/wso2server.sh"_s}));
+        QVERIFY(hasInOrder(text, {u"receiver1 has made its first commit"_s, withoutScript,
+                                  u"'*.car'"_s, u"sh bin/wso2server.sh"_s, u".svn/wc.db"_s,
+                                  u"Successfully Deployed Carbon Application"_s}));
+        QVERIFY(!text.contains("/dev/tcp"_L1)); // The port opens long before the commit.
 
         ClusterPlan plan = m_plan;
         plan.deploymentSync = {};
         QVERIFY(!instructionsFor(plan, u"receiver1"_s).contains("/dev/tcp"_L1));
-        QVERIFY(hasInOrder(instructionsFor(plan, u"receiver2"_s), wait));
+        QVERIFY(hasInOrder(instructionsFor(plan, u"receiver2"_s),
+                           {u"wait for receiver1"_s, u"Cannot start User Manager Core"_s,
+                            u"/dev/tcp/%1/4000"_s.arg(m_plan.node(u"receiver1"_s)->ip),
+                            u"node.sh\" start"_s, withoutScript}));
         QVERIFY(!instructionsFor(plan, u"receiver2"_s).contains("commit"_L1));
     }
 
@@ -155,7 +185,8 @@ private slots:
         ClusterPlan plan = m_plan;
         plan.deploymentSync.autoCommitNodeId = u"dashboard"_s;
         QVERIFY(hasInOrder(instructionsFor(plan, u"dashboard"_s), {u"This node starts first"_s}));
-        QVERIFY(hasInOrder(instructionsFor(plan, u"receiver1"_s), {u"Wait for dashboard"_s}));
+        QVERIFY(hasInOrder(instructionsFor(plan, u"receiver1"_s),
+                           {u"dashboard has made its first commit"_s}));
         const NodeNeeds needs(*profileById(plan.product), plan);
         QVERIFY(!recordText(needs, *plan.node(u"dashboard"_s), {}, kStamp).contains("\nafter "));
     }
@@ -177,8 +208,8 @@ private slots:
         ChangeSet changes;
         changes.startsFromCopy = true;
         const QString text = instructionsFor(m_plan, u"indexer1"_s, Delivery::Bundle, changes);
-        QVERIFY(!text.contains("FIRST INSTALLATION"_L1) && !text.contains("Without the script"_L1));
-        QVERIFY(text.contains("node.sh install"_L1));
+        QVERIFY(!text.contains("node.sh install"_L1) && !text.contains("OUR SCRIPT"_L1));
+        QVERIFY(hasInOrder(text, {u"cannot install it anew. Follow UPDATE.txt"_s}));
     }
 
     void secure_vault_needs_its_password_at_each_start()
@@ -187,6 +218,7 @@ private slots:
         QVERIFY(!instructionsFor(plan, u"indexer1"_s).contains("password-tmp"_L1));
         plan.cluster.usesSecureVault = true;
         QVERIFY(instructionsFor(plan, u"indexer1"_s).contains("password-tmp"_L1));
+        QVERIFY(updateFor(plan, u"indexer1"_s).contains("password-tmp"_L1));
     }
 
     void unsupported_database_server_needs_its_own_driver()
@@ -228,8 +260,8 @@ private slots:
     }
 };
 
-const test::Registration<TestStartHere> registration;
+const test::Registration<TestNodeInstructions> registration;
 
-} // namespace das::tst_starthere
+} // namespace das::tst_nodeinstructions
 
-#include "tst_starthere.moc"
+#include "tst_nodeinstructions.moc"
