@@ -110,9 +110,8 @@ void runBundle(CommandContext &context)
         return;
     const Interruption interruption;
     const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isStopRequested(); };
-    const Result<QStringList> paths =
-        writeBundles(*input, folder, shouldContinue, ForeignExportPolicy::Refuse,
-                     {.readiness = readiness, .earlier = bundles->earlier});
+    const Result<QStringList> paths = writeBundles(
+        *input, folder, shouldContinue, {.readiness = readiness, .earlier = bundles->earlier});
     if (!paths && interruption.isStopRequested())
         return context.reportError(ExitFailure, paths.error());
     if (!paths)

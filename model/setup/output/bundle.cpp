@@ -69,10 +69,9 @@ namespace {
 
 Result<QStringList> stageAndPlaceBundles(const DeploymentInput &input, const QString &folder,
                                          const ProgressCallback &progress,
-                                         ForeignExportPolicy foreignExportPolicy,
                                          const RunbookDetails &details)
 {
-    StagedFolder stage(folder, input, foreignExportPolicy);
+    StagedFolder stage(folder, input);
     if (const Result<> ready = stage.check(); !ready)
         return tl::unexpected(ready.error());
     const QList<NodePlan> &nodes = input.plan.nodes;
@@ -106,13 +105,11 @@ Result<QStringList> stageAndPlaceBundles(const DeploymentInput &input, const QSt
 } // namespace
 
 Result<QStringList> writeBundles(const DeploymentInput &input, const QString &folder,
-                                 const ProgressCallback &progress,
-                                 ForeignExportPolicy foreignExportPolicy,
-                                 const RunbookDetails &details)
+                                 const ProgressCallback &progress, const RunbookDetails &details)
 {
     const LoggedTask task(lcOutput(), u"create the bundles in "_s + folder);
     task.logStart();
-    return task.logged(stageAndPlaceBundles(input, folder, progress, foreignExportPolicy, details));
+    return task.logged(stageAndPlaceBundles(input, folder, progress, details));
 }
 
 std::optional<EarlierHandover> readEarlierHandover(const QString &folder)

@@ -74,13 +74,11 @@ PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspection
 /// files.
 ///
 /// Fails if a node's changes cannot be computed, if a node's name is not a unique and valid file
-/// name, if `folder` cannot be written, or if `progress` cancels the export. By default, it also
-/// fails if `folder` contains the export of another plan.
-Result<QStringList>
-writeBundles(const DeploymentInput &input, const QString &folder,
-             const ProgressCallback &progress = {},
-             ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse,
-             const RunbookDetails &details = {});
+/// name, if `folder` cannot be written or belongs to another plan, or if `progress` cancels the
+/// export.
+Result<QStringList> writeBundles(const DeploymentInput &input, const QString &folder,
+                                 const ProgressCallback &progress = {},
+                                 const RunbookDetails &details = {});
 
 /// Returns the RunbookDetails::earlier with which the bundles in `folder` were written.
 std::optional<EarlierHandover> readEarlierHandover(const QString &folder);

@@ -175,14 +175,18 @@ void removeAbandonedStagingFolders(const QString &target)
 
 } // namespace
 
-bool containsForeignFiles(const QString &folder, const DeploymentInput &input,
-                          const QStringList &names)
+bool belongsToOtherPlan(const QString &folder, const DeploymentInput &input)
 {
-    if (const QJsonObject recorded = readExportedObject(folder, kPlanIdentityLinePrefix);
-        !recorded.isEmpty())
-        return !isSamePlan(planIdentity(input), recorded);
-    return std::ranges::any_of(
-        names, [&folder](const QString &name) { return QFileInfo::exists(folder + u'/' + name); });
+    const QJsonObject recorded = readExportedObject(folder, kPlanIdentityLinePrefix);
+    return !recorded.isEmpty() && !isSamePlan(planIdentity(input), recorded);
+}
+
+bool containsForeignFiles(const QString &folder, const QStringList &names)
+{
+    return readExportedObject(folder, kPlanIdentityLinePrefix).isEmpty() &&
+           std::ranges::any_of(names, [&folder](const QString &name) {
+               return QFileInfo::exists(folder + u'/' + name);
+           });
 }
 
 QJsonObject readExportNote(const QString &folder)
@@ -203,8 +207,7 @@ FolderCreationGuard::~FolderCreationGuard()
         QDir().rmdir(folder);
 }
 
-StagedFolder::StagedFolder(const QString &target, const DeploymentInput &input,
-                           ForeignExportPolicy foreignExportPolicy)
+StagedFolder::StagedFolder(const QString &target, const DeploymentInput &input)
     : m_targetFolder(QDir::cleanPath(QFileInfo(target).absoluteFilePath())),
       m_targetFolderGuard(m_targetFolder),
       m_stagingFolder(m_targetFolder + u"/.das-setup-XXXXXX"_s),
@@ -223,9 +226,6 @@ StagedFolder::StagedFolder(const QString &target, const DeploymentInput &input,
     const QJsonObject previousPlanIdentity =
         readExportedObject(m_targetFolder, kPlanIdentityLinePrefix);
     if (!m_state || previousPlanIdentity.isEmpty() || isSamePlan(owner, previousPlanIdentity))
-        return;
-    m_replacesExportOfOtherPlan = foreignExportPolicy == ForeignExportPolicy::Replace;
-    if (m_replacesExportOfOtherPlan)
         return;
     const QString file = previousPlanIdentity[u"file"_s].toString();
     m_state = fail(Text::tr("contains the files of another plan, %1; choose another folder")
@@ -340,8 +340,7 @@ Result<QStringList> StagedFolder::place()
     FileMoveTransaction fileMoves(stagedFilesFolder(), replacedFilesFolder(), m_targetFolder);
     QStringList paths;
     for (const QString &name : std::as_const(m_stagedFileNames)) {
-        const bool backsUpExistingFile = mustPreserveExistingFile(
-            name, m_replacesExportOfOtherPlan ? QByteArray() : previousFileList);
+        const bool backsUpExistingFile = mustPreserveExistingFile(name, previousFileList);
         if (const Result<> placed = fileMoves.place(name, backsUpExistingFile); !placed)
             return tl::unexpected(placed.error());
         paths.append(m_targetFolder + u'/' + name);

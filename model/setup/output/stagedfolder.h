@@ -17,20 +17,11 @@
 
 namespace das {
 
-/// Selects how an export treats a folder that already contains the export of another plan.
-enum class ForeignExportPolicy : quint8 {
-    Refuse,
-    Replace, ///< Export anyway, and keep each replaced file as a renamed copy.
-};
+/// Returns true if another plan than that of `input` was last exported to `folder`.
+bool belongsToOtherPlan(const QString &folder, const DeploymentInput &input);
 
-/// Returns true if exporting to `folder` would replace files that do not belong to the plan being
-/// exported.
-///
-/// If `folder` records which plan was last exported there, the result is true if that was another
-/// plan. Without such a record, the result is true if any of `names` exists in `folder`. `names`
-/// are the files and folders that the export will write.
-bool containsForeignFiles(const QString &folder, const DeploymentInput &input,
-                          const QStringList &names);
+/// Returns true if `folder` has one of the files or folders `names`, but no record of an export.
+bool containsForeignFiles(const QString &folder, const QStringList &names);
 
 /// Returns what the last export to `folder` has passed to StagedFolder::addNote(), if anything.
 QJsonObject readExportNote(const QString &folder);
@@ -54,9 +45,9 @@ private:
 /// otherwise deleted by the destructor.
 class StagedFolder {
 public:
-    /// Creates `target` if it does not exist. Call check() to find out whether that succeeded.
-    StagedFolder(const QString &target, const DeploymentInput &input,
-                 ForeignExportPolicy foreignExportPolicy = ForeignExportPolicy::Refuse);
+    /// Creates `target` if it does not exist. check() fails if that is impossible, or if `target`
+    /// belongs to another plan.
+    StagedFolder(const QString &target, const DeploymentInput &input);
 
     /// Returns the first error that occurred while preparing the folder or in add().
     const Result<> &check() const { return m_state; }
@@ -94,7 +85,6 @@ private:
     QTemporaryDir m_stagingFolder; ///< Inside the target, so that files can be moved atomically.
     FolderLock m_stagingLock;      ///< Shows other processes that the staging folder is in use.
     Result<> m_state;
-    bool m_replacesExportOfOtherPlan = false;
     QStringList m_stagedFileNames;
     QSet<QString> m_stagedFileNameSet; ///< The names of the staged files, for fast lookup.
     QStringList m_outdatedFileNames;

@@ -13,6 +13,7 @@
 #include <QDesktopServices>
 #include <QDirIterator>
 #include <QLineEdit>
+#include <QScopeGuard>
 
 using namespace Qt::StringLiterals;
 
@@ -100,7 +101,7 @@ private slots:
         QCOMPARE(filesCreatedByWizard, readFilesBelow(fixture.path(u"cli"_s)));
     }
 
-    void files_of_another_plan_are_replaced_only_after_confirmation()
+    void folder_of_another_plan_is_refused()
     {
         const QString privateFile = u"receiver1.zip"_s;
         SampleWizardFixture fixture;
@@ -131,16 +132,31 @@ private slots:
         const QMap<QString, QByteArray> filesOfFirstPlan = readFilesBelow(outputFolder);
 
         fixture.driver.session().start(plan, true); // Start another new plan for the same hosts.
-        fixture.driver.dialogs().shouldAcceptQuestions = false;
-        createBundles(u"second"_s);
-        QCOMPARE(confirmationPrompts.size(), 1);
+        fixture.driver.session().setSecrets(
+            {{kDatabasePasswordName, u"second"_s}, {kSvnPasswordName, u"second"_s}});
+        fixture.driver.waitForDetail(u"contains the bundles of another plan"_s);
+        QVERIFY(!fixture.page()->isComplete());
         QCOMPARE(readFilesBelow(outputFolder), filesOfFirstPlan);
+    }
 
-        fixture.driver.dialogs().shouldAcceptQuestions = true;
-        createBundles(u"second"_s);
-        const QMap<QString, QByteArray> filesOfSecondPlan = readFilesBelow(outputFolder);
-        QVERIFY(filesOfSecondPlan[privateFile] != filesOfFirstPlan[privateFile]);
-        QCOMPARE(filesOfSecondPlan[privateFile + u'~'], filesOfFirstPlan[privateFile]);
+    void plans_with_one_file_name_get_their_own_default_folders()
+    {
+        SampleWizardFixture fixture;
+        const QString otherPlanFile = fixture.path(u"copy/sample.dasplan"_s);
+        QVERIFY(QDir().mkpath(fixture.path(u"copy"_s)) && QFile::copy(fixture.plan, otherPlanFile));
+        const auto outputFolder = [&fixture] {
+            return fixture.driver.find<QLineEdit>(u"writeFolderEdit"_s)->text();
+        };
+        const QString firstFolder = outputFolder();
+        const auto removeFolder = qScopeGuard([&] { QDir(firstFolder).removeRecursively(); });
+        fixture.enterPasswords();
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
+        fixture.page()->validatePage();
+        QTRY_COMPARE_WITH_TIMEOUT(fixture.headline(), u"7 bundles are ready to hand over"_s,
+                                  test::kBackgroundWorkTimeoutMs);
+        QVERIFY_OK(fixture.driver.session().open(otherPlanFile));
+        QVERIFY(fixture.driver.wizard().goToStep(u"review"_s));
+        QCOMPARE(outputFolder(), firstFolder + u"-2"_s);
     }
 
     void bundle_of_unknown_origin_is_replaced_only_after_confirmation()

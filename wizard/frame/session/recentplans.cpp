@@ -6,6 +6,8 @@
 #include "base/support/sha256.h"
 #include "base/support/text.h"
 #include "frame/session/plansession.h"
+#include "frame/session/sessioninput.h"
+#include "setup/output/stagedfolder.h"
 
 #include <QFileInfo>
 #include <QSettings>
@@ -185,10 +187,15 @@ void rememberVisitedSteps(const QString &path, const QStringList &stepIds)
 
 QString rememberedBundleFolder(const PlanSession &session)
 {
-    const QString defaultFolder = session.defaultPlanFolder() + u"/bundles"_s;
     const QVariantMap folders = QSettings().value(kBundleFoldersSettingsKey).toMap();
-    return session.resolvePath(
-        folders.value(session.filePath(), defaultFolder).toString().trimmed());
+    if (folders.contains(session.filePath()))
+        return session.resolvePath(folders[session.filePath()].toString().trimmed());
+    // Plans in different folders can have the same file name.
+    const DeploymentInput input = deploymentInputFromSession(session);
+    QString folder = session.defaultPlanFolder() + u"/bundles"_s;
+    for (int number = 2; belongsToOtherPlan(folder, input); ++number)
+        folder = session.defaultPlanFolder() + u"/bundles-%1"_s.arg(number);
+    return folder;
 }
 
 void rememberBundleFolder(const QString &path, const QString &folder)

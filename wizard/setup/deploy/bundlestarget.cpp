@@ -45,7 +45,8 @@ void BundlesTarget::refresh()
 {
     prefillOutputFolder();
     // All folders without bundles have the same review, so typing a path does not repeat it.
-    changes().requestFor(Delivery::Bundle, existingBundles().isEmpty() ? QString() : folder());
+    const bool hasEarlierSet = !existingBundles().isEmpty() && !isFolderOfOtherPlan();
+    changes().requestFor(Delivery::Bundle, hasEarlierSet ? folder() : QString());
 }
 
 QString BundlesTarget::reasonNotReady() const
@@ -56,6 +57,8 @@ QString BundlesTarget::reasonNotReady() const
         return tr("The bundles cannot be created yet");
     if (folder().isEmpty())
         return tr("Choose a folder");
+    if (isFolderOfOtherPlan())
+        return tr("Choose another folder");
     return QDir::isAbsolutePath(folder()) ? QString() : tr("Enter the full path of the folder");
 }
 
@@ -86,8 +89,11 @@ QList<CheckRow> BundlesTarget::checkRows()
                        [this] { emit page().stepRequested(u"product"_s); }}}});
     else if (!changes().error().message.isEmpty())
         rows.append(rowForImpossibleComparison(tr("The bundles cannot be created yet")));
-    if (const QFileInfoList existing = existingBundles();
-        !existing.isEmpty() && !changes().review().earlierBundles)
+    if (isFolderOfOtherPlan())
+        rows.append({u"folderOfOtherPlan"_s, CheckRow::State::Error, tr("Choose another folder"),
+                     tr("%1 contains the bundles of another plan.").arg(folder())});
+    else if (const QFileInfoList existing = existingBundles();
+             !existing.isEmpty() && !changes().review().earlierBundles)
         rows.append({u"replacedBundles"_s, CheckRow::State::Hint,
                      tr("%n bundles of %1 will be replaced", nullptr, int(existing.size()))
                          .arg(existing.first().lastModified().toString(u"yyyy-MM-dd HH:mm"_s))});
@@ -125,11 +131,7 @@ QString BundlesTarget::nextButtonText(bool hasFailedTests) const
 
 void BundlesTarget::confirm(const std::function<void(bool)> &answer)
 {
-    const bool hasFilesNotFromThisPlan =
-        containsForeignFiles(folder(), deploymentInputFromSession(session()), outputFileNames());
-    m_foreignFileOverwritePolicy =
-        hasFilesNotFromThisPlan ? ForeignExportPolicy::Replace : ForeignExportPolicy::Refuse;
-    if (!hasFilesNotFromThisPlan)
+    if (!containsForeignFiles(folder(), outputFileNames()))
         return answer(true);
     page().dialogs().confirm(
         tr("Replace files that this plan did not create?"),
@@ -151,14 +153,13 @@ void BundlesTarget::start()
     *m_isStopRequested = false;
     m_writeWatcher.setFuture(runInBackground(
         [input = deploymentInputFromSession(session()), path = folder(), details = m_runbookDetails,
-         policy = m_foreignFileOverwritePolicy,
          isStopRequested = m_isStopRequested](QPromise<Result<QStringList>> &promise) {
             promise.setProgressRange(0, int(input.plan.nodes.size()));
             const auto progress = [&](int completedCount) {
                 promise.setProgressValue(completedCount);
                 return !*isStopRequested;
             };
-            promise.addResult(writeBundles(input, path, progress, policy, details));
+            promise.addResult(writeBundles(input, path, progress, details));
         }));
 }
 
@@ -228,6 +229,11 @@ QFileInfoList BundlesTarget::existingBundles() const
 bool BundlesTarget::isProductPackMissing() const
 {
     return !QFileInfo::exists(session().resolvePath(plan().source)) && needsProductPack(plan());
+}
+
+bool BundlesTarget::isFolderOfOtherPlan() const
+{
+    return belongsToOtherPlan(folder(), deploymentInputFromSession(session()));
 }
 
 void BundlesTarget::finishWriting(const Result<QStringList> &paths)

@@ -2,7 +2,6 @@
 
 #include "setup/deploy/deploytarget.h"
 #include "setup/output/runbook.h"
-#include "setup/output/stagedfolder.h"
 
 #include <QFileInfo>
 #include <QFutureWatcher>
@@ -46,6 +45,7 @@ private:
     QFileInfoList existingBundles() const;
     QList<CheckRow> rowsForSecretWarnings() const;
     bool isProductPackMissing() const;
+    bool isFolderOfOtherPlan() const;
     void finishWriting(const Result<QStringList> &paths);
     DeployResult resultForBundles(const QStringList &paths) const;
 
@@ -60,9 +60,6 @@ private:
     /// The output folder that was last filled in automatically. If the folder field has a different
     /// text, the user has changed it.
     QString m_prefilledOutputFolder;
-    /// Whether start() may replace files in the output folder that this plan did not create.
-    /// confirm() sets this value.
-    ForeignExportPolicy m_foreignFileOverwritePolicy = ForeignExportPolicy::Refuse;
 };
 
 } // namespace das
