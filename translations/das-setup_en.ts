@@ -358,6 +358,14 @@
         </translation>
     </message>
     <message numerus="yes">
+        <source>%n bundles with %1</source>
+        <comment>with 3 changes</comment>
+        <translation>
+            <numerusform>%n bundle with %1</numerusform>
+            <numerusform>%n bundles with %1</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>Create %n bundles for %1?</source>
         <translation>
             <numerusform>Create %n bundle for %1?</numerusform>

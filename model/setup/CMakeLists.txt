@@ -88,6 +88,7 @@ target_link_libraries(das_prerequisites PUBLIC das_plan das_profile das_drawing 
 das_add_model_library(output
     bundle.cpp
     clientsteps.cpp
+    clusterchange.cpp
     clusterfiles.cpp
     connections.cpp
     databasescript.cpp
@@ -136,6 +137,7 @@ das_add_model_library(review
     offlinereview.cpp
     pendingchanges.cpp
     review.cpp
+    reviewedchange.cpp
     reviewtexts.cpp
     risk.cpp
     secretdifferences.cpp

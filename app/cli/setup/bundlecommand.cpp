@@ -105,13 +105,14 @@ void runBundle(CommandContext &context)
     const Readiness readiness =
         rememberedReadiness(*input, packsBehindBundles(input->plan, *packs));
     const QString folder = context.text(u"--out"_s);
-    if (!acceptFailedTests(failuresAgainstReplacing(folder, *input, bundles->review, readiness),
-                           context))
+    const QStringList failures =
+        failuresAgainstReplacing(folder, *input, bundles->review, readiness);
+    if (!acceptFailedTests(failures, context))
         return;
+    const RunbookDetails details = bundles->runbookDetails(readiness, !failures.isEmpty());
     const Interruption interruption;
     const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isStopRequested(); };
-    const Result<QStringList> paths = writeBundles(
-        *input, folder, shouldContinue, {.readiness = readiness, .earlier = bundles->earlier});
+    const Result<QStringList> paths = writeBundles(*input, folder, shouldContinue, details);
     if (!paths && interruption.isStopRequested())
         return context.reportError(ExitFailure, paths.error());
     if (!paths)
@@ -123,9 +124,8 @@ void runBundle(CommandContext &context)
     context.printMessage(
         Text::tr("The bundles were created. Open this page in a browser to continue: %1")
             .arg(QDir(folder).filePath(u"cluster/"_s + kRunbookFileName)));
-    if (bundles->earlier) {
-        const RemainingWork work =
-            workForBundles(*input->profile, input->plan, readiness, bundles->earlier);
+    if (const RemainingWork work = remainingWork(*input->profile, input->plan, details);
+        !work.isNewCluster()) {
         for (const QString &line : describeHandover(input->plan, work))
             context.printMessage(line);
     }

@@ -44,19 +44,28 @@ Readiness rememberedReadiness(const DeploymentInput &input, const PackInspection
 
 QStringList describeHandover(const ClusterPlan &plan, const RemainingWork &work)
 {
-    QStringList lines{QString(), Text::tr("Who gets what, in this order")};
+    QStringList lines;
+    if (const QStringList changes = work.change.describe(); !changes.isEmpty()) {
+        lines += {QString(), Text::tr("What changes")};
+        for (const QString &change : changes)
+            lines.append(u"   "_s + change);
+    }
     int number = 0;
     for (const HandoverStep &step : handoverSteps(plan, work)) {
         if (step.isDone())
             continue;
-        lines.append(u"%1. %2: %3"_s.arg(QString::number(++number), step.recipient, step.task));
+        if (number == 0)
+            lines += {QString(), work.heading()};
+        lines.append(u"%1. %2"_s.arg(QString::number(++number), step.text()));
         QStringList files = step.clusterFiles;
         for (const QString &id : step.nodes)
             files.append(handedOverPath(*plan.node(id), work.delivery));
         if (!files.isEmpty())
             lines.append(u"   "_s + files.join(u", "_s));
     }
-    return number > 0 ? lines : QStringList();
+    if (const QString note = work.earlierStepsNote(); !note.isEmpty())
+        lines += {QString(), note};
+    return lines;
 }
 
 void printOpenRows(const Readiness &readiness, const CommandContext &context)

@@ -8,7 +8,7 @@ namespace das {
 /// Returns the readiness of `input`, with the results that `das-setup test` has remembered.
 Readiness rememberedReadiness(const DeploymentInput &input, const PackInspectionResults &packs);
 
-/// Returns the lines of "Who gets what, in this order", after an empty one.
+/// Returns the lines that name the change and its steps. Each block begins with an empty line.
 QStringList describeHandover(const ClusterPlan &plan, const RemainingWork &work);
 
 /// Prints the rows of `readiness` that are not ok to standard error, with what to do about them.

@@ -1,7 +1,5 @@
 #include "setup/output/bundle.h"
 
-#include "base/plan/planjson.h"
-#include "base/plan/storedplan.h"
 #include "base/support/fileio.h"
 #include "base/support/log.h"
 #include "base/support/text.h"
@@ -9,8 +7,6 @@
 #include "setup/output/stagedfolder.h"
 #include "setup/output/zipwriter.h"
 #include "setup/prerequisites/databasesql.h"
-
-#include <QJsonArray>
 
 #include <optional>
 
@@ -47,13 +43,6 @@ ChangeSet withoutFiles(ChangeSet changes)
     return changes;
 }
 
-void noteEarlierHandover(StagedFolder &stage, const std::optional<EarlierHandover> &earlier)
-{
-    if (earlier)
-        stage.addNote({{u"plan"_s, QString::fromUtf8(planToJson(earlier->plan))},
-                       {u"unchanged"_s, QJsonArray::fromStringList(earlier->unchangedFiles)}});
-}
-
 } // namespace
 
 PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspectionResults packs)
@@ -68,8 +57,7 @@ PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspection
 namespace {
 
 Result<QStringList> stageAndPlaceBundles(const DeploymentInput &input, const QString &folder,
-                                         const ProgressCallback &progress,
-                                         const RunbookDetails &details)
+                                         const ProgressCallback &progress, RunbookDetails details)
 {
     StagedFolder stage(folder, input);
     if (const Result<> ready = stage.check(); !ready)
@@ -80,8 +68,11 @@ Result<QStringList> stageAndPlaceBundles(const DeploymentInput &input, const QSt
         return tl::unexpected(paths.error());
 
     QList<ChangeSet> changesOfNodes;
-    const NodeBundles bundles(*input.profile, input.plan);
     const BundleStamp stamp = newBundleStamp();
+    if (details.changes.isEmpty())
+        details.changes.append(changeOfPlanAlone(input.plan));
+    details.changes.last().id = stamp.deployment;
+    const NodeBundles bundles(*input.profile, input.plan, details.changes.last());
     const auto writeBundle = [&](int index, const ChangeSet &changes) {
         changesOfNodes.append(withoutFiles(changes));
         return createZipInMemory(bundles.filesForNode(nodes[index], changes, stamp))
@@ -98,7 +89,7 @@ Result<QStringList> stageAndPlaceBundles(const DeploymentInput &input, const QSt
         stage.add(kClusterFolderName + u'/' + file.path, file.bytes);
     stage.markFilesAsOutdated({}, u"*.zip"_s); // Any other zip is the bundle of a removed node.
     stage.markFilesAsOutdated(kClusterFolderName + u'/', kCreationSqlFilePattern);
-    noteEarlierHandover(stage, details.earlier);
+    stage.addNote(changesToJson(details.changes));
     return stage.place();
 }
 
@@ -112,13 +103,11 @@ Result<QStringList> writeBundles(const DeploymentInput &input, const QString &fo
     return task.logged(stageAndPlaceBundles(input, folder, progress, details));
 }
 
-std::optional<EarlierHandover> readEarlierHandover(const QString &folder)
+QList<ClusterChange> readBundleSets(const DeploymentInput &input, const QString &folder)
 {
-    const QJsonObject note = readExportNote(folder);
-    const std::optional<ClusterPlan> plan = readStoredPlan(note[u"plan"_s].toString().toUtf8());
-    if (!plan)
-        return std::nullopt;
-    return EarlierHandover{*plan, note[u"unchanged"_s].toVariant().toStringList()};
+    if (folder.isEmpty() || belongsToOtherPlan(folder, input))
+        return {};
+    return changesFromJson(readExportNote(folder));
 }
 
 } // namespace das

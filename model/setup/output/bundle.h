@@ -36,7 +36,9 @@ struct BundleFile {
 /// profile and the plan, which must outlive it.
 class NodeBundles {
 public:
-    NodeBundles(const ProductProfile &profile, const ClusterPlan &plan);
+    /// UPDATE.txt begins with `change`, if that is known.
+    NodeBundles(const ProductProfile &profile, const ClusterPlan &plan,
+                std::optional<ClusterChange> change = {});
 
     /// Returns the files of the bundle for `node`. `changes` must come from a ChangeCalculator.
     /// `furtherFiles` are added, and are installed like the other documents.
@@ -47,6 +49,7 @@ public:
 private:
     NodeNeeds m_needs;
     QByteArray m_storedPlan; ///< The JSON of planToStore().
+    std::optional<ClusterChange> m_change;
 };
 
 /// Returns node.sh and its parts, which are the same in every bundle.
@@ -60,6 +63,9 @@ QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterP
                                    const QList<ChangeSet> &changes,
                                    const RunbookDetails &details = {});
 
+/// Returns ports.csv, the list of firewall rules, with one line for each port and group of nodes.
+QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan);
+
 /// Returns clients.md, which explains how to connect event publishers and a load balancer to the
 /// cluster. It is empty if the plan needs neither.
 QByteArray clientsDocument(const ProductProfile &profile, const ClusterPlan &plan);
@@ -70,8 +76,8 @@ PackInspectionResults packsBehindBundles(const ClusterPlan &plan, PackInspection
 
 /// Writes a NODE.zip with mode 0600 for each node, and the folder cluster/, into `folder`. Creates
 /// `folder` if necessary. The files are staged in a hidden folder first, so a failed or cancelled
-/// export leaves nothing behind. The runbook shows `details`. Returns the paths of the written
-/// files.
+/// export leaves nothing behind. The runbook shows `details`, whose present change gets the ID
+/// of the set. Returns the paths of the written files.
 ///
 /// Fails if a node's changes cannot be computed, if a node's name is not a unique and valid file
 /// name, if `folder` cannot be written or belongs to another plan, or if `progress` cancels the
@@ -80,7 +86,8 @@ Result<QStringList> writeBundles(const DeploymentInput &input, const QString &fo
                                  const ProgressCallback &progress = {},
                                  const RunbookDetails &details = {});
 
-/// Returns the RunbookDetails::earlier with which the bundles in `folder` were written.
-std::optional<EarlierHandover> readEarlierHandover(const QString &folder);
+/// Returns the change of each set of bundles that was created in `folder`, oldest first. The list
+/// is empty if the folder belongs to another plan than that of `input`.
+QList<ClusterChange> readBundleSets(const DeploymentInput &input, const QString &folder);
 
 } // namespace das

@@ -98,7 +98,17 @@ QByteArray firewallRulesForNodePorts(const ProductProfile &profile, const Cluste
     return lines;
 }
 
-/// Returns the list of firewall rules, with one line for each port and group of nodes.
+/// Returns the cluster diagram for the exported file topology.svg. Its title does not depend on the
+/// name of the plan file.
+QByteArray topologyDrawingSvg(const ProductProfile &profile, const ClusterPlan &plan,
+                              const TopologyState &state)
+{
+    return topologySvg(layoutTopology(plan, &profile, state),
+                       diagramHeading(clusterDisplayName(plan), plan, &profile, {}));
+}
+
+} // namespace
+
 QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan)
 {
     QByteArray csv =
@@ -112,17 +122,6 @@ QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan)
     }
     return csv;
 }
-
-/// Returns the cluster diagram for the exported file topology.svg. Its title does not depend on the
-/// name of the plan file.
-QByteArray topologyDrawingSvg(const ProductProfile &profile, const ClusterPlan &plan,
-                              const TopologyState &state)
-{
-    return topologySvg(layoutTopology(plan, &profile, state),
-                       diagramHeading(clusterDisplayName(plan), plan, &profile, {}));
-}
-
-} // namespace
 
 QByteArray clientsDocument(const ProductProfile &profile, const ClusterPlan &plan)
 {

@@ -3,20 +3,28 @@
 #include "base/pack/keystoreinspection.h"
 #include "base/plan/databaseservers.h"
 #include "base/plan/hdfs.h"
+#include "base/plan/secrets.h"
+#include "base/profile/profilecatalog.h"
 #include "base/profile/startline.h"
 #include "base/support/oneline.h"
 #include "base/support/text.h"
+#include "setup/output/bundle.h"
 #include "setup/output/clientsteps.h"
+#include "setup/output/databasescript.h"
+#include "setup/output/nodebundles.h"
 #include "setup/output/runbook.h"
 #include "setup/prerequisites/databasesql.h"
 
 #include <QDir>
+#include <QSet>
 
 #include <algorithm>
 
 namespace das {
 
 namespace {
+
+constexpr qsizetype kMaxNodesInTitle = 4;
 
 /// Returns the names of the SQL files for the database servers that the nodes use.
 QStringList creationSqlFileNames(const ClusterPlan &originalPlan)
@@ -37,7 +45,7 @@ void addServiceStep(QList<HandoverStep> &steps, HandoverStep step, QStringList t
 {
     tasks.removeAll(QString());
     if (tasks.isEmpty())
-        step = {u"readiness"_s, step.recipient, {}};
+        step = {u"readiness"_s, step.title, {}};
     for (const ReadinessRow &row : readiness.rows) {
         if (!subjects.contains(row.subject))
             continue;
@@ -66,7 +74,9 @@ QList<HandoverStep> stepsForServices(const ClusterPlan &plan, const RemainingWor
     if (work.needsFirewall)
         steps.append({u"firewall"_s,
                       Text::tr("Firewall administrator"),
-                      Text::tr("Opens the ports of the nodes and the services."),
+                      work.isNewCluster()
+                          ? Text::tr("Opens the ports of the nodes and the services.")
+                          : Text::tr("Adapts the rules to the new list of ports."),
                       {u"ports.csv"_s}});
     addServiceStep(
         steps,
@@ -82,7 +92,7 @@ QList<HandoverStep> stepsForServices(const ClusterPlan &plan, const RemainingWor
          work.needsHdfsFolder ? Text::tr("Creates the index folder in HDFS.") : QString()},
         {ZooKeeper, HBase, Hdfs}, work.readiness);
     // The test warns of files in the repository. Nobody may remove those of a running cluster.
-    if (work.isNewCluster || work.needsSubversion)
+    if (work.isNewCluster() || work.needsSubversion)
         addServiceStep(steps, {u"subversion"_s, Text::tr("Subversion administrator"), {}},
                        {work.needsSubversion ? Text::tr("Provides an empty folder in a repository.")
                                              : QString()},
@@ -103,160 +113,298 @@ QStringList homesElsewhere(const ClusterPlan &plan, const QStringList &nodes, De
     return homes;
 }
 
-/// `isFirst` is true for the first group of the steps. These can lack the node that starts first,
-/// if its folder was not written.
-QString taskOfStartGroup(const ClusterPlan &plan, const QStringList &group, bool isFirst)
+QString taskOfStartGroup(const ClusterPlan &plan, const RemainingWork &work,
+                         const QStringList &group)
 {
-    if (const QString firstNode = firstStartOrder(plan).value(0).value(0);
-        isFirst && group.first() != firstNode)
-        return Text::tr("Lets %1 start first, as START-HERE.txt describes.").arg(firstNode);
-    if (isFirst && group.first() == firstCommitterId(plan))
+    // An installed node may finish its start only after the new one has joined.
+    if (!work.isNewCluster())
+        return Text::tr("Follow START-HERE.txt as soon as the other nodes start or run.");
+    if (const QString first = firstStartOrder(plan).first().first(); group.first() != first) {
+        if (group == work.startGroups.first())
+            return Text::tr("Lets %1 start first, as START-HERE.txt describes.").arg(first);
+        return group.size() == 1 ? Text::tr("Starts when the nodes above are running.")
+                                 : Text::tr("Start together when the nodes above are running.");
+    }
+    if (group.first() == firstCommitterId(plan))
         return Text::tr("Starts alone, and waits for the first commit to Subversion.");
-    if (isFirst)
-        return group.size() == 1
-                   ? Text::tr("Starts first.")
-                   : Text::tr("%1 starts first, and the others when its port is open.")
-                         .arg(group.first());
-    return group.size() == 1 ? Text::tr("Starts when the nodes above are running.")
-                             : Text::tr("Start together when the nodes above are running.");
+    return group.size() == 1 ? Text::tr("Starts first.")
+                             : Text::tr("%1 starts first, and the others when its port is open.")
+                                   .arg(group.first());
 }
 
-QList<HandoverStep> stepsForNodes(const ClusterPlan &plan, const RemainingWork &work)
+QList<HandoverStep> stepsForNewNodes(const ClusterPlan &plan, const RemainingWork &work)
 {
-    constexpr qsizetype kMaxNamedNodes = 4;
     QList<HandoverStep> steps;
-    if (!work.existingNodes.isEmpty())
-        steps.append({.section = u"restart"_s,
-                      .recipient = Text::tr("Administrators of the existing nodes"),
-                      .task = Text::tr("Follow UPDATE.txt."),
-                      .nodes = work.existingNodes});
-    if (!homesElsewhere(plan, work.existingNodes, work.delivery).isEmpty())
-        steps.last().task +=
-            u' ' + Text::tr("A server that runs in a copy of its folder needs a bundle instead.");
     for (const QStringList &group : work.startGroups) {
-        const QString recipient =
+        const QString title =
             group.size() == 1 ? Text::tr("Administrator of %1") : Text::tr("Administrators of %1");
         steps.append({.section = u"start"_s,
-                      .recipient = recipient.arg(joinNamesUpTo(group, kMaxNamedNodes)),
-                      .task = taskOfStartGroup(plan, group, work.isNewCluster && steps.isEmpty()),
+                      .title = title.arg(joinNamesUpTo(group, kMaxNodesInTitle)),
+                      .task = taskOfStartGroup(plan, work, group),
                       .nodes = group});
         if (const QStringList homes = homesElsewhere(plan, group, work.delivery); !homes.isEmpty())
             steps.last().task.prepend(Text::tr("First copy each folder to its host, as %1.")
-                                          .arg(joinNamesUpTo(homes, kMaxNamedNodes)) +
+                                          .arg(joinNamesUpTo(homes, kMaxNodesInTitle)) +
                                       u' ');
     }
     return steps;
 }
 
-HandoverStep stepForPublishers(const ClusterPlan &plan)
+HandoverStep routineStep(const QString &title, const QString &task, const QStringList &nodes = {})
+{
+    return {
+        .section = u"restart"_s, .title = title, .task = task, .nodes = nodes, .isRoutine = true};
+}
+
+/// Returns the steps that the installed nodes need before any of them stops.
+QList<HandoverStep> stepsBeforeRestart(const ClusterPlan &plan, const RemainingWork &work)
+{
+    const ClusterChange &change = work.change;
+    const bool hasReceivers = !plan.nodesWith(Role::Receiver).isEmpty();
+    QList<HandoverStep> steps;
+    if (hasReceivers && change.changesCertificate())
+        steps.append({u"clients"_s, Text::tr("Owners of the publishers"),
+                      Text::tr("Trust the new certificate before any node restarts, and keep the "
+                               "present one. Otherwise the publishers send nothing."),
+                      hasKeystoreFile(plan) ? QStringList(kCertificateFileName) : QStringList()});
+    if (work.delivery == Delivery::Bundle && !work.isNewCluster())
+        steps.append(routineStep(
+            Text::tr("Install each zip on its node"),
+            change.changedNodes.isEmpty()
+                ? Text::tr("Its UPDATE.txt has the commands. This change needs no restart.")
+                : Text::tr("The servers keep running. Its UPDATE.txt has the commands for this "
+                           "step and for the restart."),
+            change.installedNodes));
+    if (work.delivery == Delivery::Folder && !change.changedNodes.isEmpty()) {
+        QString task = Text::tr("Its UPDATE.txt has the commands for the restart.");
+        if (!homesElsewhere(plan, change.changedNodes, work.delivery).isEmpty())
+            task += u' ' +
+                    Text::tr("A server that runs in a copy of its folder needs a bundle instead.");
+        steps.append(routineStep(Text::tr("Read the instructions in each changed folder"), task,
+                                 change.changedNodes));
+    }
+    if (hasReceivers && work.needsFullStop)
+        steps.append(routineStep(Text::tr("Close the event ports of all receivers"),
+                                 Text::tr("Otherwise events are lost while the servers start.")));
+    return steps;
+}
+
+/// Returns the steps that stop and start the installed nodes (facts: event processing, full stop).
+QList<HandoverStep> stepsForRestart(const ClusterPlan &plan, const RemainingWork &work)
+{
+    const ClusterChange &change = work.change;
+    if (change.changedNodes.isEmpty())
+        return {};
+    if (!work.needsFullStop)
+        return {routineStep(
+            Text::tr("Restart %1").arg(joinNamesUpTo(change.changedNodes, kMaxNodesInTitle)),
+            Text::tr("The other nodes keep running."))};
+    HandoverStep stop = routineStep(
+        Text::tr("Stop all nodes"),
+        Text::tr("The cluster pauses for some minutes. It loses the counts of the last minute, the "
+                 "state of execution plans, and the events that exceed a publisher's queue."));
+    if (change.changesTimeZone) {
+        stop.task.prepend(Text::tr("Nodes in two time zones would spoil the daily sums.") + u' ');
+        stop.isRoutine = false;
+    }
+    return {stop, routineStep(Text::tr("Start all nodes"),
+                              plan.nodes.size() == 1
+                                  ? Text::tr("Wait until the start has ended.")
+                                  : Text::tr("%1 starts first. No node waits for the end of "
+                                             "another one's start.")
+                                        .arg(firstStartOrder(plan).value(0).value(0)))};
+}
+
+QList<HandoverStep> stepsAfterRestart(const ClusterPlan &plan, const RemainingWork &work)
+{
+    const QList<NodePlan> receivers = plan.nodesWith(Role::Receiver);
+    QList<HandoverStep> steps;
+    if (work.needsFullStop && !receivers.isEmpty())
+        steps.append(routineStep(
+            Text::tr("Open the event ports"),
+            receivers.size() == 1
+                ? Text::tr("Wait until all nodes have started.")
+                : Text::tr("Wait until all nodes have started. Open those of %1 first, and the "
+                           "others a minute later.")
+                      .arg(receivers.first().id)));
+    if (!work.change.changedNodes.isEmpty())
+        steps.append(routineStep(Text::tr("Check the nodes"),
+                                 Text::tr("Each administrator sends you the status of the node.")));
+    return steps;
+}
+
+HandoverStep stepForRemovedNode(const NodePlan &node, const QString &task)
+{
+    return {u"removal"_s, Text::tr("Administrator of %1").arg(oneLine(node.id)), task};
+}
+
+HandoverStep stepForPublishers(const ClusterPlan &plan, const RemainingWork &work)
 {
     HandoverStep step{u"clients"_s,
                       Text::tr("Owners of the publishers"),
                       Text::tr("Enter the receiver URL."),
                       {u"clients.md"_s}};
-    if (hasKeystoreFile(plan)) {
+    if (hasKeystoreFile(plan) && work.isNewCluster()) {
         step.task = Text::tr("Trust the certificate, and enter the receiver URL.");
         step.clusterFiles.append(kCertificateFileName);
     }
     return step;
 }
 
-} // namespace
-
-QStringList existingNodesOfPlan(const ClusterPlan &plan)
+/// Returns true if a node may get another address, port, role or administrator.
+bool mayConcernPublishers(const ClusterChange &change)
 {
-    QStringList ids;
-    for (const NodePlan &node : plan.nodes) {
-        if (node.wasImported())
-            ids.append(node.id);
-    }
-    return ids;
+    static const QStringList fileNames =
+        u"axis2.xml carbon.xml data-bridge-config.xml user-mgt.xml"_s.split(u' ');
+    return !change.newNodes.isEmpty() ||
+           std::ranges::any_of(change.writtenFiles,
+                               [](const QString &name) { return fileNames.contains(name); });
 }
 
-RemainingWork remainingWork(const ProductProfile &profile, const ClusterPlan &plan,
-                            const Readiness &readiness, const QStringList &existingNodes)
+/// Returns the lines of the files with which an administrator creates the databases.
+QSet<QString> databaseCommands(const ProductProfile &profile, const ClusterPlan &originalPlan)
 {
-    using enum ReadinessRow::Subject;
-    RemainingWork work{.existingNodes = existingNodes,
-                       .isNewCluster = existingNodes.isEmpty(),
-                       .readiness = readiness};
-    work.areDatabasesDone =
-        readiness.isReady(Databases) &&
-        std::ranges::count(readiness.openRows(), Databases, &ReadinessRow::subject) == 0;
-    for (QStringList group : firstStartOrder(plan)) {
-        group.removeIf([&existingNodes](const QString &id) { return existingNodes.contains(id); });
-        if (!group.isEmpty())
-            work.startGroups.append(group);
-    }
-    work.needsFirewall = !work.startGroups.isEmpty();
-    work.needsPublishers = !plan.nodesWith(Role::Receiver).isEmpty();
-    work.needsDatabases = !work.startGroups.isEmpty() && !readiness.isReady(Databases) &&
-                          !creationSqlFileNames(plan).isEmpty();
-    const bool usesHadoop = work.isNewCluster && plan.eventStore.kind == EventStoreKind::HBase;
-    work.needsHBase = usesHadoop && !(readiness.isReady(HBase) && readiness.isReady(ZooKeeper));
-    // The servers cannot create their folder in HDFS (facts: event store, hdfs).
-    work.needsHdfsFolder = usesHadoop && profile.traits.hasAnalyticsFileSystem;
-    work.needsSubversion = work.isNewCluster &&
-                           plan.deploymentSync.kind == DeploymentSyncKind::Svn &&
-                           !readiness.isReady(Subversion);
-    return work;
+    const ClusterPlan plan = withConnectionsAddedFromJdbcUrls(originalPlan);
+    QString text = databaseCreationScript(profile, plan);
+    for (const DatabaseConnection &connection : plan.connections)
+        text += createDatabasesSql(profile, planForSingleDatabaseServer(plan, connection));
+    const QStringList lines = text.split(u'\n');
+    return {lines.begin(), lines.end()};
 }
 
-RemainingWork workForBundles(const ProductProfile &profile, const ClusterPlan &plan,
-                             const Readiness &readiness,
-                             const std::optional<EarlierHandover> &earlier)
+/// Gives work only to those administrators whose part differs from the plan `before`.
+void limitToDifferences(RemainingWork &work, const ProductProfile &profile, ClusterPlan before)
 {
-    if (!earlier)
-        return remainingWork(profile, plan, readiness, existingNodesOfPlan(plan));
-    const ClusterPlan &before = earlier->plan;
-    const auto isNodeOf = [](const ClusterPlan &cluster, const NodePlan &node) {
-        return std::ranges::any_of(cluster.nodes, [&node](const NodePlan &other) {
-            return other.id == node.id || other.endpoint() == node.endpoint(); // It may be renamed.
-        });
-    };
-    QStringList existingNodes;
-    for (const NodePlan &node : plan.nodes) {
-        if (node.wasImported() || isNodeOf(before, node))
-            existingNodes.append(node.id);
-    }
-    RemainingWork work = remainingWork(profile, plan, readiness, existingNodes);
-    for (const NodePlan &node : before.nodes) {
-        if (!isNodeOf(plan, node))
-            work.removedNodes.append(oneLine(node.id));
-    }
-    const auto hasChanged = [&earlier](const QString &name) {
-        return !earlier->unchangedFiles.contains(name);
-    };
-    const RemainingWork first = remainingWork(profile, plan, readiness, {});
-    const EventStorePlan &store = plan.eventStore;
+    ClusterPlan after = work.change.plan;
+    before.name = after.name = u"cluster"_s; // The documents have the name in their headings.
+    const EventStorePlan &store = after.eventStore;
     const bool hasOtherStore = store.kind != before.eventStore.kind ||
                                store.zookeeperQuorum != before.eventStore.zookeeperQuorum;
     work.areDatabasesDone = false;
-    work.needsFirewall = hasChanged(u"ports.csv"_s);
-    work.needsPublishers &= std::ranges::any_of(stepForPublishers(plan).clusterFiles, hasChanged);
-    work.needsDatabases =
-        first.needsDatabases &&
-        (std::ranges::any_of(creationSqlFileNames(plan) << kDatabaseScriptFileName, hasChanged) ||
-         std::ranges::count(readiness.rows, ReadinessRow::Observation::DatabasesMissing,
-                            &ReadinessRow::observation) > 0);
-    work.needsHBase = first.needsHBase && hasOtherStore;
-    work.needsHdfsFolder =
-        first.needsHdfsFolder &&
-        (hasOtherStore || hdfsFileSystemUrl(store) != hdfsFileSystemUrl(before.eventStore));
+    work.needsFirewall = portsCsv(profile, before) != portsCsv(profile, after);
+    work.needsPublishers &= clientsDocument(profile, before) != clientsDocument(profile, after) ||
+                            work.change.changedPasswordNames.contains(kAdminPasswordName);
+    work.needsDatabases &=
+        !databaseCommands(profile, before).contains(databaseCommands(profile, after)) ||
+        std::ranges::count(work.readiness.rows, ReadinessRow::Observation::DatabasesMissing,
+                           &ReadinessRow::observation) > 0;
+    work.needsHBase &= hasOtherStore;
+    work.needsHdfsFolder &=
+        hasOtherStore || hdfsFileSystemUrl(store) != hdfsFileSystemUrl(before.eventStore);
+    work.needsSubversion &= before.deploymentSync.kind != DeploymentSyncKind::Svn;
+}
+
+/// Without an earlier plan, only new nodes give work to the administrators of the services.
+void limitToNewNodes(RemainingWork &work)
+{
+    work.needsFirewall = !work.startGroups.isEmpty();
+    work.needsPublishers &= mayConcernPublishers(work.change);
+    work.needsDatabases &= !work.startGroups.isEmpty();
+    work.needsHBase &= work.isNewCluster();
+    work.needsHdfsFolder &= work.isNewCluster();
+    work.needsSubversion &= work.isNewCluster();
+}
+
+RemainingWork workForChange(const ProductProfile &profile, const ClusterPlan &plan,
+                            const ClusterChange &change, const Readiness &readiness)
+{
+    using enum ReadinessRow::Subject;
+    RemainingWork work{.change = change, .readiness = readiness};
+    for (QStringList group : firstStartOrder(plan)) {
+        group.removeIf([&change](const QString &id) { return !change.newNodes.contains(id); });
+        if (!group.isEmpty())
+            work.startGroups.append(group);
+    }
+    for (const NodePlan &node : change.removedNodes()) {
+        if (ownsIndexShards(profile, node))
+            work.removedShardOwners.append(node.id);
+    }
+    work.needsFullStop = std::ranges::any_of(plan.nodes, [&change](const NodePlan &node) {
+        const NodePlan *before = change.earlierPlan ? change.earlierPlan->node(node.id) : nullptr;
+        return change.changedNodes.contains(node.id) &&
+               !(isOnlyDashboard(node) && (before == nullptr || isOnlyDashboard(*before)));
+    });
+    work.areDatabasesDone =
+        readiness.isReady(Databases) &&
+        std::ranges::count(readiness.openRows(), Databases, &ReadinessRow::subject) == 0;
+    work.needsPublishers = !plan.nodesWith(Role::Receiver).isEmpty();
+    work.needsDatabases = !readiness.isReady(Databases) && !creationSqlFileNames(plan).isEmpty();
+    const bool usesHadoop = plan.eventStore.kind == EventStoreKind::HBase;
+    work.needsHBase = usesHadoop && !(readiness.isReady(HBase) && readiness.isReady(ZooKeeper));
+    // The servers cannot create their folder in HDFS (facts: event store, hdfs).
+    work.needsHdfsFolder = usesHadoop && profile.traits.hasAnalyticsFileSystem;
     work.needsSubversion =
-        first.needsSubversion && before.deploymentSync.kind != DeploymentSyncKind::Svn;
+        plan.deploymentSync.kind == DeploymentSyncKind::Svn && !readiness.isReady(Subversion);
+    if (change.earlierPlan && !work.isNewCluster())
+        limitToDifferences(work, profile, *change.earlierPlan);
+    else
+        limitToNewNodes(work);
+    return work;
+}
+
+} // namespace
+
+QString RemainingWork::heading() const
+{
+    return isNewCluster() ? Text::tr("Who gets what, in this order") : Text::tr("What to do");
+}
+
+QString RemainingWork::earlierStepsNote() const
+{
+    return hasEarlierSteps ? Text::tr("Earlier changes have steps of their own, which the runbook "
+                                      "lists. Make sure that they were done.")
+                           : QString();
+}
+
+QString HandoverStep::text() const
+{
+    return Text::tr("%1: %2").arg(title, task);
+}
+
+RemainingWork remainingWork(const ProductProfile &profile, const ClusterPlan &plan,
+                            const RunbookDetails &details)
+{
+    QList<ClusterChange> earlier = details.changes;
+    const ClusterChange change = earlier.isEmpty() ? changeOfPlanAlone(plan) : earlier.takeLast();
+    RemainingWork work = workForChange(profile, plan, change, details.readiness);
+    work.delivery = details.delivery;
+    work.hasEarlierSteps = !std::ranges::all_of(earlier, &QStringList::isEmpty, specialSteps);
     return work;
 }
 
 QList<HandoverStep> handoverSteps(const ClusterPlan &plan, const RemainingWork &work)
 {
-    QList<HandoverStep> steps = stepsForServices(plan, work) + stepsForNodes(plan, work);
+    const QList<NodePlan> removedNodes = work.change.removedNodes();
+    QList<HandoverStep> steps = stepsForServices(plan, work) + stepsBeforeRestart(plan, work);
+    for (const NodePlan &node : removedNodes)
+        steps.append(stepForRemovedNode(
+            node, Text::tr("Stops the server for good, because the plan no longer has it. The last "
+                           "section of its UPDATE.txt has the commands.")));
+    steps +=
+        stepsForRestart(plan, work) + stepsForNewNodes(plan, work) + stepsAfterRestart(plan, work);
+    for (const NodePlan &node : removedNodes)
+        steps.append(stepForRemovedNode(
+            node, work.removedShardOwners.contains(node.id)
+                      ? Text::tr("Passes its shards to the other indexers, or searches can miss "
+                                 "events. Then clears its passwords and its key.")
+                      : Text::tr("Clears its passwords and its key.")));
     if (work.needsPublishers)
-        steps.append(stepForPublishers(plan));
-    for (const QString &node : work.removedNodes)
-        steps.append({u"restart"_s, Text::tr("Administrator of %1").arg(node),
-                      Text::tr("Stops the server for good, because the plan no longer has it.")});
+        steps.append(stepForPublishers(plan, work));
     return steps;
+}
+
+QStringList specialSteps(const ClusterChange &change)
+{
+    const ProductProfile *profile = profileById(change.plan.product);
+    if (profile == nullptr || change.isFirstInstallation())
+        return {};
+    QStringList lines;
+    for (const HandoverStep &step :
+         handoverSteps(change.plan, workForChange(*profile, change.plan, change, {}))) {
+        if (!step.isRoutine)
+            lines.append(oneLine(step.text()));
+    }
+    return lines;
 }
 
 QString handedOverPath(const NodePlan &node, Delivery delivery)

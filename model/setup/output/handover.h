@@ -1,24 +1,32 @@
 #pragma once
 
 /// \file
-/// Works out who gets which files in which order, after bundles or folders have been written. The
-/// runbook and the window both show these steps.
+/// Works out who must do what in which order, after bundles or folders have been written. The
+/// runbook, the command line and the window all show these steps.
 
+#include "setup/output/clusterchange.h"
 #include "setup/output/nodeinstructions.h"
 #include "setup/prerequisites/readiness.h"
 
-#include <optional>
-
 namespace das {
+
+/// The contents of a runbook and of a result that do not come from the plan.
+struct RunbookDetails {
+    Delivery delivery = Delivery::Bundle;
+    Readiness readiness = {};
+    /// The earlier changes, oldest first, and then the present one. If the list is empty, the
+    /// present one is changeOfPlanAlone().
+    QList<ClusterChange> changes = {};
+};
 
 /// Describes what people must still do before the nodes run with the written files.
 struct RemainingWork {
-    /// The nodes that are installed already. They are changed and restarted one at a time.
-    QStringList existingNodes = {};
+    ClusterChange change = {};
     /// The nodes that start for the first time, in groups that start together.
     QList<QStringList> startGroups = {};
-    QStringList removedNodes = {}; ///< The nodes that have left the plan.
-    bool isNewCluster = false;
+    QStringList removedShardOwners = {}; ///< The removed nodes that must pass their shards on.
+    /// True if all nodes must stop together. Otherwise, only the changed nodes restart.
+    bool needsFullStop = false;
     bool areDatabasesDone = false;
     bool needsFirewall = false;
     bool needsPublishers = false;
@@ -26,42 +34,43 @@ struct RemainingWork {
     bool needsHBase = false;
     bool needsHdfsFolder = false;
     bool needsSubversion = false;
+    bool hasEarlierSteps = false; ///< True if an earlier change has specialSteps().
     Readiness readiness = {}; ///< Each of its warnings is a task for the service's administrator.
     Delivery delivery = Delivery::Bundle;
+
+    bool isNewCluster() const { return change.isFirstInstallation(); }
+    /// Returns the translated heading of the steps.
+    QString heading() const;
+    /// Returns a translated sentence if `hasEarlierSteps` is true, and otherwise an empty string.
+    QString earlierStepsNote() const;
 };
 
-/// Returns the IDs of the nodes that are installed already, as far as `plan` alone tells.
-QStringList existingNodesOfPlan(const ClusterPlan &plan);
-
-/// Returns the work for `plan`, of whose nodes `existingNodes` are installed already. A service
-/// that `readiness` shows to be ready needs no work.
+/// Returns the work for the present change of `details`. A service that is known to be ready needs
+/// no work.
 RemainingWork remainingWork(const ProductProfile &profile, const ClusterPlan &plan,
-                            const Readiness &readiness, const QStringList &existingNodes);
+                            const RunbookDetails &details);
 
-/// Describes the bundles that a new set replaces in its output folder.
-struct EarlierHandover {
-    ClusterPlan plan;
-    QStringList unchangedFiles; ///< The names of the files beside the runbook that stay the same.
-};
-
-/// Returns the work for the bundles of `plan`. After `earlier` ones, it is that of the change.
-RemainingWork workForBundles(const ProductProfile &profile, const ClusterPlan &plan,
-                             const Readiness &readiness,
-                             const std::optional<EarlierHandover> &earlier);
-
-/// One row of "Who gets what, in this order". The texts are translated.
+/// One row of the steps. The texts are translated.
 struct HandoverStep {
     /// The ID of the runbook's section with the details. It is empty if the step is done already.
     QString section;
-    QString recipient;
+    QString title; ///< Who acts, or else what all administrators do.
     QString task;
     QStringList clusterFiles = {}; ///< The names of files in the folder with the runbook.
     QStringList nodes = {};        ///< The IDs of the nodes whose zips or folders are handed over.
+    /// True for the installation and the restart, which the steps of a later change replace.
+    bool isRoutine = false;
 
     bool isDone() const { return section.isEmpty(); }
+    /// Returns the title and the task as one line.
+    QString text() const;
 };
 
 QList<HandoverStep> handoverSteps(const ClusterPlan &plan, const RemainingWork &work);
+
+/// Returns a translated line for each step of `change` that stays necessary after a later change,
+/// such as stopping a removed node. A first installation has none.
+QStringList specialSteps(const ClusterChange &change);
 
 /// Returns the written folder of `node`, or the name of its zip.
 QString handedOverPath(const NodePlan &node, Delivery delivery);

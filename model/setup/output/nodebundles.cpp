@@ -106,11 +106,6 @@ QByteArray hostsFileLines(const ClusterPlan &plan)
     return lines.isEmpty() ? QByteArray() : (lines.join(u'\n') + u'\n').toUtf8();
 }
 
-QString timeOfDeploymentAsText(const QString &id)
-{
-    return timeOfDeploymentId(id).toString(u"yyyy-MM-dd HH:mm 'UTC'"_s);
-}
-
 bool isOnlyDashboard(const NodePlan &node)
 {
     return node.roles == Roles(Role::Dashboard);
@@ -154,9 +149,11 @@ const QList<BundleFile> &nodeScriptFiles()
     return files;
 }
 
-NodeBundles::NodeBundles(const ProductProfile &profile, const ClusterPlan &plan)
+NodeBundles::NodeBundles(const ProductProfile &profile, const ClusterPlan &plan,
+                         std::optional<ClusterChange> change)
     : m_needs(profile, plan),
-      m_storedPlan(planToJson(planToStore(plan)))
+      m_storedPlan(planToJson(planToStore(plan))),
+      m_change(std::move(change))
 {
 }
 
@@ -167,7 +164,7 @@ QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const ChangeSe
     const EnglishTextScope english;
     QList<BundleFile> files{
         {kStartHereFileName, startHere(m_needs, node, changes, stamp, delivery)},
-        {kUpdateFileName, updateInstructions(m_needs, node, stamp, delivery)}};
+        {kUpdateFileName, updateInstructions(m_needs, node, stamp, delivery, m_change)}};
     QList<BundleFile> originals;
     for (const auto &[record, contents, original] : changes.bundledFiles) {
         if (contents)

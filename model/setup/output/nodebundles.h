@@ -22,8 +22,8 @@ QByteArray hostsFileLines(const ClusterPlan &plan);
 /// The installation folder as one word of a command in a node's instructions.
 inline const QString kHomeVariable = u"\"$DAS_HOME\""_s;
 
-/// Returns the time of the deployment `id` as documents name it, such as "2027-01-04 13:27 UTC".
-QString timeOfDeploymentAsText(const QString &id);
+/// The format in which documents name a time in UTC.
+inline const QString kDocumentTimeFormat = u"yyyy-MM-dd HH:mm 'UTC'"_s;
 
 /// Returns true if `node` has no role but the dashboard, so that it can restart alone.
 bool isOnlyDashboard(const NodePlan &node);

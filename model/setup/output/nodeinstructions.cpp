@@ -191,6 +191,21 @@ QVariantMap restartValues(const NodeNeeds &needs, const NodePlan &node)
                                        : QString()}};
 }
 
+/// Returns the values with which UPDATE.txt names the sender's comparison.
+QVariantMap changeValues(const ClusterChange &change)
+{
+    const QStringList lines = change.describe().replaceInStrings(u"→"_s, u"->"_s);
+    return {{u"hasChange"_s, !lines.isEmpty()},
+            {u"changeLines"_s, lines},
+            {u"earlierTime"_s, change.earlierTime.toUTC().toString(kDocumentTimeFormat)},
+            {u"retentionDays"_s,
+             change.newRetentionDays > 0 ? QString::number(change.newRetentionDays) : QString()},
+            {u"changesTimeZone"_s, change.changesTimeZone},
+            {u"changesCertificate"_s, change.changesCertificate()},
+            {u"hasConfirmedRisks"_s, !change.confirmedRisks.isEmpty()},
+            {u"confirmedRisks"_s, change.confirmedRisks}};
+}
+
 /// Returns the values of both texts. Those that are used in commands are quoted for the shell.
 QVariantMap commonValues(const NodeNeeds &needs, const NodePlan &node, const BundleStamp &stamp,
                          Delivery delivery)
@@ -206,7 +221,7 @@ QVariantMap commonValues(const NodeNeeds &needs, const NodePlan &node, const Bun
         {u"address"_s, isStandalone(plan) && !node.hostName.isEmpty() ? node.hostName : node.ip},
         {u"roles"_s, roleNames(node.roles).join(u", "_s)},
         {u"bundle"_s, stamp.deployment},
-        {u"time"_s, timeOfDeploymentAsText(stamp.deployment)},
+        {u"time"_s, timeOfDeploymentId(stamp.deployment).toString(kDocumentTimeFormat)},
         {u"isFolder"_s, delivery == Delivery::Folder},
         {u"zip"_s, shellQuoted(node.id + u".zip"_s)},
         {u"jdk"_s, jdk.isEmpty() ? u"/usr/lib/jvm/java-8-openjdk-amd64"_s : shellQuoted(jdk)},
@@ -237,11 +252,14 @@ QByteArray startHere(const NodeNeeds &needs, const NodePlan &node, const ChangeS
 }
 
 QByteArray updateInstructions(const NodeNeeds &needs, const NodePlan &node,
-                              const BundleStamp &stamp, Delivery delivery)
+                              const BundleStamp &stamp, Delivery delivery,
+                              const std::optional<ClusterChange> &change)
 {
     const EnglishTextScope english;
     QVariantMap values = commonValues(needs, node, stamp, delivery);
     values.insert(restartValues(needs, node));
+    if (change && !change->isFirstInstallation())
+        values.insert(changeValues(*change));
     return renderDocument(kUpdateFileName, values);
 }
 

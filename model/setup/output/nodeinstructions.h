@@ -4,6 +4,7 @@
 /// Generates the two texts for the administrator of a node. They assume nothing, because that
 /// person gets only the bundle or the folder, and are always English.
 
+#include "setup/output/clusterchange.h"
 #include "setup/output/recordtext.h"
 
 namespace das {
@@ -23,8 +24,9 @@ QByteArray startHere(const NodeNeeds &needs, const NodePlan &node, const ChangeS
                      const BundleStamp &stamp, Delivery delivery);
 
 /// Returns UPDATE.txt, which describes how the installed `node` takes a change, how that is undone,
-/// and how the node leaves the cluster.
+/// and how the node leaves the cluster. It begins with `change`, if that is known.
 QByteArray updateInstructions(const NodeNeeds &needs, const NodePlan &node,
-                              const BundleStamp &stamp, Delivery delivery);
+                              const BundleStamp &stamp, Delivery delivery,
+                              const std::optional<ClusterChange> &change = {});
 
 } // namespace das

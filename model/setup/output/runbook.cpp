@@ -20,6 +20,7 @@
 #include "setup/output/handover.h"
 #include "setup/output/nodebundles.h"
 #include "setup/prerequisites/databasesql.h"
+#include "setup/records/noderecord.h"
 #include "setup/rules/validate.h"
 
 #include <QUrl>
@@ -147,7 +148,7 @@ QVariantMap serviceStepValues(const ProductProfile &profile, const ClusterPlan &
             {u"committer"_s, plan.deploymentSync.autoCommitNodeId}};
 }
 
-/// Returns the rows of "Who gets what, in this order".
+/// Returns the rows of the steps.
 QVariantList handoverValues(const ClusterPlan &plan, const RemainingWork &work)
 {
     QVariantList rows;
@@ -163,33 +164,53 @@ QVariantList handoverValues(const ClusterPlan &plan, const RemainingWork &work)
         }
         rows.append(QVariantMap{{u"isDone"_s, step.isDone()},
                                 {u"section"_s, step.section},
-                                {u"recipient"_s, step.recipient},
+                                {u"title"_s, step.title},
                                 {u"task"_s, step.task},
                                 {u"files"_s, files}});
     }
     return rows;
 }
 
-/// Returns the hand-over and its steps. After earlier bundles, that of the first installation stays
-/// on the page, because they may not be installed.
+/// Returns a row for each change before the present one, newest first.
+QVariantList earlierChangeValues(const QList<ClusterChange> &changes)
+{
+    QVariantList rows;
+    for (const ClusterChange &change : changes.mid(0, changes.size() - 1))
+        rows.prepend(
+            QVariantMap{{u"time"_s, timeOfDeploymentId(change.id).toString(kDocumentTimeFormat)},
+                        {u"isFirst"_s, change.isFirstInstallation()},
+                        {u"lines"_s, change.describe()},
+                        {u"specialSteps"_s, specialSteps(change)}});
+    return rows;
+}
+
+/// Returns the change and its steps. Those of the first installation stay on the page, because
+/// nobody knows whether it was done.
 QVariantMap stepValues(const ProductProfile &profile, const ClusterPlan &plan,
                        const RunbookDetails &details)
 {
-    RemainingWork work = workForBundles(profile, plan, details.readiness, details.earlier);
-    work.delivery = details.delivery;
-    const RemainingWork first = workForBundles(profile, plan, details.readiness, {});
-    QVariantMap values{{u"handover"_s, handoverValues(plan, work)},
-                       {u"isChange"_s, details.earlier.has_value()},
+    const RemainingWork first = remainingWork(profile, plan, {details.delivery, details.readiness});
+    RemainingWork work = remainingWork(profile, plan, details);
+    if (work.isNewCluster())
+        work = first; // The page is for all nodes, even if a deployment has skipped some.
+    const QVariantList handover = handoverValues(plan, work);
+    const QVariantList earlierChanges = earlierChangeValues(details.changes);
+    QVariantMap values{{u"heading"_s, work.heading()},
+                       {u"hasSteps"_s, !handover.isEmpty()},
+                       {u"handover"_s, handover},
+                       {u"isChange"_s, !work.isNewCluster()},
+                       {u"changeLines"_s, work.change.describe()},
+                       {u"hasEarlierChanges"_s, !earlierChanges.isEmpty()},
+                       {u"earlierChanges"_s, earlierChanges},
                        {u"hasNewNodes"_s, !first.startGroups.isEmpty()},
                        {u"needsFirewall"_s, first.needsFirewall || work.needsFirewall},
-                       {u"isNewCluster"_s, first.isNewCluster},
+                       {u"isNewCluster"_s, first.isNewCluster()},
                        {u"firstCommitter"_s, firstCommitterId(plan)}};
     QVariantList firstInstallation;
-    if (details.earlier && !first.startGroups.isEmpty())
+    if (!work.isNewCluster() && first.isNewCluster())
         firstInstallation.append(QVariantMap{{u"handover"_s, handoverValues(plan, first)}});
     values.insert(u"firstInstallation"_s, firstInstallation);
-    work.needsDatabases |= first.needsDatabases;
-    values.insert(serviceStepValues(profile, plan, first.isNewCluster ? first : work));
+    values.insert(serviceStepValues(profile, plan, first.isNewCluster() ? first : work));
     return values;
 }
 
@@ -210,6 +231,7 @@ QVariantMap settingValues(const ProductProfile &profile, const ClusterPlan &plan
                                  [](const QStringList &ids) { return ids.size() > 1; })},
         {u"firstNode"_s, plan.nodes.size() > 1 ? startGroups.first().first() : QString()},
         {u"firstReceiver"_s, plan.nodesWith(Role::Receiver).value(0).id},
+        {u"hasOtherNodes"_s, plan.nodes.size() > 1},
         {u"hasStandby"_s, plan.nodesWith(Role::Receiver).size() > 1},
         {u"loadBalancer"_s, plan.cluster.loadBalancerHostName},
         {u"wellKnownRole"_s, memberRole ? roleName(*memberRole) : QString()},

@@ -10,16 +10,8 @@ namespace das {
 
 inline const QString kRunbookFileName = u"runbook.html"_s;
 
-/// The contents of a runbook that do not come from the plan.
-struct RunbookDetails {
-    Delivery delivery = Delivery::Bundle;
-    Readiness readiness = {};
-    /// If this is set, the runbook begins with the steps of the change.
-    std::optional<EarlierHandover> earlier = {};
-};
-
-/// Returns a self-contained HTML page with the drawing of the cluster, who gets what in which
-/// order, the readiness, and the steps that are still to do. The page is in English, contains no
+/// Returns a self-contained HTML page with the change, its steps, the earlier changes, the
+/// drawing of the cluster, and the readiness. The page is in English, contains no
 /// passwords, and can be printed.
 QByteArray runbook(const ProductProfile &profile, const ClusterPlan &plan,
                    const QList<ChangeSet> &changes, const RunbookDetails &details = {});

@@ -2,14 +2,16 @@
 
 #include "base/pack/zippack.h"
 #include "base/support/fileio.h"
+#include "base/support/languages.h"
 #include "base/support/sha256.h"
 #include "base/support/text.h"
 #include "setup/change/guardedsettings.h"
 #include "setup/change/secretchoice.h"
 #include "setup/change/settingeffects.h"
 #include "setup/output/bundle.h"
+#include "setup/output/clientsteps.h"
 #include "setup/review/offlinereview.h"
-#include "setup/rules/validate.h"
+#include "setup/review/reviewedchange.h"
 
 #include <QFileInfo>
 
@@ -19,35 +21,73 @@ namespace das {
 
 namespace {
 
-/// The readable bundles of a cluster in an output folder.
+/// The readable bundles of a cluster, as zips in an output folder or in its written folders.
 struct EarlierBundles {
     Installations state; ///< The nodes as they are after installing these bundles.
     QHash<QString, std::shared_ptr<const PackSource>> zipByNode;
     std::optional<PastDeployment> newest;
+    QList<ClusterChange> changes; ///< The changes that have led to them, oldest first.
 };
 
-EarlierBundles readEarlierBundles(const ClusterPlan &plan, const QString &folder)
+NodeHistory historyOfFiles(const PackSource &files, const ClusterPlan &plan, const NodePlan &node)
 {
+    return readHistoryOfFiles(files, {plan.cluster.domain, node.ip, node.home});
+}
+
+/// Adds `files`, which have `history`, if they are a bundle of `node`.
+void addEarlierBundle(EarlierBundles &earlier, const ClusterPlan &plan, const NodePlan &node,
+                      std::unique_ptr<PackSource> files, const NodeHistory &history)
+{
+    if (history.installed().nodeId != node.id || !history.storedPlan() ||
+        !compareNodeHistories(plan, {{node.id, history}}, NodePlace::Hosts).foreignNodes.isEmpty())
+        return;
+    earlier.state.nodes.append({.node = node.id, .history = history});
+    earlier.zipByNode.insert(node.id, std::move(files));
+}
+
+/// Adds the folders that were written for the nodes, whose servers may run in copies of them.
+void addWrittenFolders(EarlierBundles &earlier, const ClusterPlan &plan)
+{
+    for (const NodePlan &node : plan.nodes) {
+        const QString folder = node.folderOnThisComputer();
+        if (node.wasImported() || !QFileInfo(folder + u'/' + kRecordPath).isFile())
+            continue;
+        std::unique_ptr<PackSource> files = folderAsPack(folder);
+        const NodeHistory history = historyOfFiles(*files, plan, node);
+        // People often try folders with other addresses at first.
+        if (history.isDeployed() && history.installed().identity.address == node.ip)
+            addEarlierBundle(earlier, plan, node, std::move(files), history);
+    }
+}
+
+EarlierBundles readEarlierBundles(const DeploymentInput &input, const QString &folder)
+{
+    const ClusterPlan &plan = input.plan;
     EarlierBundles earlier;
+    bool hasReadableZips = false;
     for (const NodePlan &node : plan.nodes) {
         const QString path = folder + u'/' + handedOverPath(node, Delivery::Bundle);
         if (folder.isEmpty() || !QFileInfo(path).isFile())
             continue;
         Result<std::unique_ptr<PackSource>> zip = openZipPack(path);
-        const NodeHistory history =
-            zip ? readHistoryOfFiles(**zip, {plan.cluster.domain, node.ip, node.home})
-                : NodeHistory();
+        const NodeHistory history = zip ? historyOfFiles(**zip, plan, node) : NodeHistory();
         // A zip with backups is no bundle, and its newest deployment may lack a plan.
-        if (history.bundles.size() != 1 || history.installed().nodeId != node.id ||
-            !history.storedPlan() ||
-            !compareNodeHistories(plan, {{node.id, history}}, NodePlace::Hosts)
-                 .foreignNodes.isEmpty())
+        if (history.bundles.size() != 1)
             continue;
-        earlier.state.nodes.append({.node = node.id, .history = history});
-        earlier.zipByNode.insert(node.id, std::move(*zip));
+        hasReadableZips = true;
+        addEarlierBundle(earlier, plan, node, std::move(*zip), history);
     }
+    // The changes outlast zips that were moved away, but not those of another cluster.
+    if (!hasReadableZips || !earlier.zipByNode.isEmpty())
+        earlier.changes = readBundleSets(input, folder);
+    const bool usesFolders = earlier.zipByNode.isEmpty() && earlier.changes.isEmpty();
+    if (usesFolders)
+        addWrittenFolders(earlier, plan);
     if (const QList<PastDeployment> history = deploymentHistory(earlier.state); !history.isEmpty())
         earlier.newest = history.last();
+    if (usesFolders && earlier.newest)
+        earlier.changes = readChangesOfFolder(
+            plan.node(earlier.newest->backups.firstKey())->folderOnThisComputer());
     return earlier;
 }
 
@@ -137,8 +177,8 @@ NodeInstallation compareWithEarlierBundle(PendingChanges &pending, const NodePla
     return state;
 }
 
-/// Returns `whole`, the review for nodes without the `earlier` bundles, with the settings and files
-/// that differ from those bundles. It names the possible losses of both kinds of nodes.
+/// Returns `whole`, the review for nodes without the `earlier` bundles, with only the settings,
+/// files and possible losses that differ from those bundles.
 Review reviewAsChange(OfflineReview whole, const DeploymentInput &input,
                       const EarlierBundles &earlier)
 {
@@ -148,12 +188,15 @@ Review reviewAsChange(OfflineReview whole, const DeploymentInput &input,
             compareWithEarlierBundle(whole.comparison.pending[node.id], node, input, earlier));
     Review review = whole.review;
     review.settings.clear();
+    review.changedPasswordNames.clear();
+    review.newRetentionDays = 0;
+    review.timeZoneWarning.clear();
+    review.replacementWarnings.clear();
     addComparison(review, input, state, {}, whole.comparison);
     review.earlierBundles = earlier.newest;
     review.lastDeployment = whole.review.lastDeployment;
     review.revertedKeys = whole.review.revertedKeys;
     review.risks = whole.review.risks;
-    review.replacementWarnings.removeDuplicates();
     review.notes.removeDuplicates();
     if (review.changedHomeWarning.isEmpty())
         review.changedHomeWarning = whole.review.changedHomeWarning;
@@ -217,40 +260,67 @@ QStringList describeReplacedSecrets(const DeploymentInput &input, const Comparis
     return warnings;
 }
 
-/// Returns the value of BundleReview::earlier for bundles of `earlierPlan` in `folder`. A mere
-/// repetition keeps the steps of the bundles that it repeats, which nobody may have seen yet.
-std::optional<EarlierHandover> findEarlierHandover(const DeploymentInput &input,
-                                                   const OfflineReview &planned,
-                                                   const ClusterPlan &earlierPlan,
-                                                   const QString &folder)
+/// Returns true if `folder` has another certificate than the bundles of `comparison`, or none.
+bool hasOtherCertificate(const QString &folder, const Comparison &comparison)
 {
-    const auto earlierFile = [&folder](const QString &name) {
-        return readRegularFile(folder + u"/cluster/"_s + name).value_or(QByteArray());
-    };
-    if (!planned.review.hasChanges())
-        return readEarlierHandover(folder);
-    if (std::ranges::count(validate(input.plan, input.profile), Severity::Error, &Issue::severity) >
-        0)
-        return std::nullopt;
-    QList<ChangeSet> changes;
-    for (const PendingChanges &pending : planned.comparison.pending)
-        changes.append(pending.changes);
-    EarlierHandover handover{earlierPlan, {}};
-    for (const BundleFile &file : clusterWideFiles(*input.profile, input.plan, changes)) {
-        if (earlierFile(file.path) == file.bytes)
-            handover.unchangedFiles.append(file.path);
+    const QByteArray earlier =
+        readRegularFile(folder + u"/cluster/"_s + kCertificateFileName).value_or(QByteArray());
+    return std::ranges::any_of(comparison.pending, [&earlier](const PendingChanges &node) {
+        return !node.changes.certificatePem.isEmpty() && node.changes.certificatePem != earlier;
+    });
+}
+
+/// Returns the value of BundleReview::changes for the bundles of `plan` in `folder`.
+QList<ClusterChange> changesWithNewSet(const OfflineReview &planned, const ClusterPlan &plan,
+                                       const EarlierBundles &earlier, const QString &folder)
+{
+    const Review &review = planned.review;
+    if (review.earlierBundles && !review.hasChanges() && !earlier.changes.isEmpty())
+        return earlier.changes;
+    ClusterChange change = changeOfReview(review, plan);
+    if (const auto &last = review.earlierBundles ? review.earlierBundles : review.lastDeployment) {
+        change.earlierPlan = last->plan;
+        change.earlierTime = last->time;
+    } else if (!earlier.changes.isEmpty()) {
+        // The zips have gone, so the review has compared with the product pack.
+        change.earlierPlan = earlier.changes.last().plan;
+        change.earlierTime = timeOfDeploymentId(earlier.changes.last().id);
+        change.changedPasswordNames.clear();
+        if (hasOtherCertificate(folder, planned.comparison))
+            change.writtenFiles.append(kNodeKeystoreName);
     }
-    return handover;
+    // A node is not new merely because it was renamed, or because its earlier zip is missing.
+    for (const NodePlan &node : plan.nodes) {
+        if ((node.wasImported() || (change.earlierPlan && hasNode(*change.earlierPlan, node))) &&
+            change.newNodes.removeOne(node.id)) {
+            change.installedNodes.append(node.id);
+            change.changedNodes.append(node.id);
+        }
+    }
+    return earlier.changes + QList{change};
 }
 
 } // namespace
+
+RunbookDetails BundleReview::runbookDetails(const Readiness &readiness,
+                                            bool acceptsFailedTest) const
+{
+    RunbookDetails details{.readiness = readiness, .changes = changes};
+    if (acceptsFailedTest && !changes.isEmpty()) {
+        const EnglishTextScope english;
+        QStringList &risks = details.changes.last().confirmedRisks;
+        risks.append(riskTexts(Risk::FailedTest).consent);
+        risks.removeDuplicates();
+    }
+    return details;
+}
 
 Result<BundleReview> reviewBundles(const DeploymentInput &input, const QString &folder,
                                    const ProgressCallback &progress)
 {
     const QList<Baseline> baselines = bundleBaselines(input);
     return reviewOffline(input, baselines, progress).map([&](OfflineReview whole) {
-        const EarlierBundles earlier = readEarlierBundles(input.plan, folder);
+        const EarlierBundles earlier = readEarlierBundles(input, folder);
         const Passwords passwords = whole.review.passwords;
         const QStringList missingNames = namesOf(passwords, Password::State::Missing);
         BundleReview result{whole.review, passwordRequestFor(input, whole.comparison)};
@@ -269,19 +339,13 @@ Result<BundleReview> reviewBundles(const DeploymentInput &input, const QString &
             result.review.changedPasswordNames.removeIf(
                 [&](const QString &name) { return missingNames.contains(name); });
         }
-        if (earlier.newest)
-            result.earlier = findEarlierHandover(input, {result.review, whole.comparison},
-                                                 *earlier.newest->plan, folder);
         // node.sh asks the node's administrator about the other risks.
         result.review.risks.removeIf(
             [](Risk risk) { return std::ranges::count(kExportRisks, risk) == 0; });
+        result.changes =
+            changesWithNewSet({result.review, whole.comparison}, input.plan, earlier, folder);
         return result;
     });
-}
-
-std::optional<PastDeployment> deploymentOfBundles(const ClusterPlan &plan, const QString &folder)
-{
-    return readEarlierBundles(plan, folder).newest;
 }
 
 } // namespace das

@@ -2,8 +2,8 @@
 
 /// \file
 /// Reviews a set of bundles before it is created. If the output folder has earlier bundles of the
-/// cluster, the new ones are reviewed as a change. Nobody knows whether those were installed, so
-/// the review also names all that a node without them may lose.
+/// cluster, or else if its folders were written, the new ones are reviewed as a change. Nobody
+/// knows whether those were installed, so node.sh names all that changes on its own node.
 
 #include "setup/output/handover.h"
 #include "setup/review/pendingchanges.h"
@@ -17,16 +17,18 @@ struct BundleReview {
     /// Translated warnings about keys and passwords that differ from those of the nodes' files on
     /// this computer, or else from those of their earlier bundles.
     QStringList secretWarnings = {};
-    std::optional<EarlierHandover> earlier = {};
+    /// The earlier changes, oldest first, and then that of these bundles. Bundles that differ in
+    /// nothing take the place of those that they repeat, whose steps nobody may have seen yet.
+    QList<ClusterChange> changes = {};
+
+    /// Returns the details for writeBundles(), once the user has accepted the risks of the review,
+    /// and possibly a failed test.
+    RunbookDetails runbookDetails(const Readiness &readiness, bool acceptsFailedTest) const;
 };
 
 /// Returns the review of the bundles that writeBundles() would create in `folder`, which may be
 /// empty. Fails as reviewOffline() does.
 Result<BundleReview> reviewBundles(const DeploymentInput &input, const QString &folder,
                                    const ProgressCallback &progress = {});
-
-/// Returns the newest set of bundles that `folder` has for the nodes of `plan`. The keys of
-/// PastDeployment::backups are its nodes. Unreadable zips and those of other clusters do not count.
-std::optional<PastDeployment> deploymentOfBundles(const ClusterPlan &plan, const QString &folder);
 
 } // namespace das

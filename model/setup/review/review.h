@@ -60,7 +60,7 @@ struct Review {
     QDateTime observedAt = {};
     /// The deployment that is in effect. For an undo, this is the one that is undone.
     std::optional<PastDeployment> lastDeployment = {};
-    /// The set of zips with which new bundles were compared, if there is one.
+    /// The set of zips, or the written folders, with which new bundles were compared, if any.
     std::optional<PastDeployment> earlierBundles = {};
     QList<SettingChange> settings = {};
     /// The keys of the `settings` that return to a value which a later deployment has replaced. If

@@ -2,6 +2,7 @@
 
 #include "base/plan/secrets.h"
 #include "base/support/text.h"
+#include "setup/output/clusterchange.h"
 #include "setup/output/linediff.h"
 
 #include <algorithm>
@@ -9,16 +10,6 @@
 namespace das {
 
 namespace {
-
-QString describePasswordChange(const QString &name)
-{
-    if (name == kAdminPasswordName)
-        return Text::tr("The administrator's password changes.");
-    if (name == kKeystorePasswordName)
-        return Text::tr("The keystore password changes.");
-    return name == kSvnPasswordName ? Text::tr("The Subversion password changes.")
-                                    : Text::tr("The database password changes.");
-}
 
 QString describePurging(const Review &review)
 {
@@ -220,6 +211,11 @@ bool Review::hasRefusedNodes() const
 
 QString Review::describeBaselines() const
 {
+    if (earlierBundles && !earlierBundles->author.isEmpty())
+        return (hasChanges()
+                    ? Text::tr("Compared with the folders that were written on %1.")
+                    : Text::tr("Nothing differs from the folders that were written on %1."))
+            .arg(earlierBundles->time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"_s));
     if (earlierBundles)
         return (hasChanges() ? Text::tr("Compared with the bundles of %1. A node that has not "
                                         "installed those also gets their changes.")

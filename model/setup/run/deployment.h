@@ -71,7 +71,7 @@ struct RunCallbacks {
 
 /// Describes the next steps after a deployment in folders, for the closing message of the run.
 struct FolderHandover {
-    RemainingWork work = {};  ///< It names only the nodes whose folders were changed.
+    RemainingWork work = {};
     QString runbookPath = {}; ///< Empty if no folder was changed.
 };
 

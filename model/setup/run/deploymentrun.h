@@ -34,10 +34,12 @@ struct DeploymentRun {
     QHash<QString, QList<FileChange>> restoredFiles;
     ScheduleOutline outline;
     QList<BundleFile> clusterDocuments; ///< The runbook and the other files that each folder gets.
-    QStringList notes;                  ///< Translated sentences for the review.
-    bool restsOnOneNode = false;        ///< True if a new node copies a password that others lack.
-    std::optional<InputStream> pack;    ///< The product pack, if a node needs it.
-    QStringList lockedNodes;            ///< The nodes on which this run has tried to take the lock.
+    /// The changes of the folders, oldest first, with that of this run. Empty in other runs.
+    QList<ClusterChange> folderChanges;
+    QStringList notes;               ///< Translated sentences for the review.
+    bool restsOnOneNode = false;     ///< True if a new node copies a password that others lack.
+    std::optional<InputStream> pack; ///< The product pack, if a node needs it.
+    QStringList lockedNodes;         ///< The nodes on which this run has tried to take the lock.
     QStringList unreachableNodes;
     bool hasMadeAllChanges = false; ///< True once the last step of the schedule has succeeded.
     bool hasReleasedLocks = false;

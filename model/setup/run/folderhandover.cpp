@@ -1,6 +1,9 @@
 #include "setup/run/phases.h"
 
+#include "setup/review/reviewedchange.h"
+
 #include <QFileInfo>
+#include <QJsonDocument>
 
 namespace das {
 
@@ -8,15 +11,31 @@ namespace {
 
 const QString kClusterFolderInInstallation = u"das-setup/cluster/"_s;
 
-/// Returns true if the node is new, or may get another address, port, role, key or administrator.
-bool mayConcernPublishers(const PendingChanges &pending)
+/// Returns the value of DeploymentRun::folderChanges.
+QList<ClusterChange> changesWithThisRun(const DeploymentRun &run)
 {
-    static const QStringList fileNames =
-        u"axis2.xml carbon.xml data-bridge-config.xml user-mgt.xml wso2carbon.jks"_s.split(u' ');
-    return pending.changes.isNew || pending.changesStartCommand() ||
-           std::ranges::any_of(pending.changes.files, [](const FileChange &file) {
-               return fileNames.contains(file.path.section(u'/', -1));
-           });
+    ClusterChange change = changeOfReview(run.result.review.value_or(Review()), run.input.plan);
+    change.id = run.outline.deployment;
+    for (const QString &node : std::as_const(change.installedNodes)) {
+        if (run.comparison.pending.value(node).cloneOrigin && !change.changedNodes.contains(node))
+            change.changedNodes.append(node);
+    }
+    // A folder that is up to date may have got this change from an earlier run with --node.
+    const QString node = (change.changedNodes + change.installedNodes).value(0);
+    if (node.isEmpty())
+        return {change};
+    const NodeHistory &history = run.installed.find(node)->history;
+    if (!history.isDeployed())
+        return {change};
+    change.earlierPlan = history.storedPlan();
+    change.earlierTime = timeOfDeploymentId(history.installed().deployment);
+    QList<ClusterChange> changes =
+        readChangesOfFolder(run.input.plan.node(node)->folderOnThisComputer());
+    changes.removeIf([&change](const ClusterChange &earlier) {
+        return earlier.id == change.id ||
+               (!earlier.isFirstInstallation() && earlier.describe().isEmpty());
+    });
+    return changes << change;
 }
 
 } // namespace
@@ -33,33 +52,22 @@ void prepareFolderDocuments(DeploymentRun &run)
     if (!run.outline.hasSteps)
         return;
 
-    run.clusterDocuments =
-        clusterWideFiles(*run.input.profile, plan, changes, {Delivery::Folder, readiness});
+    run.folderChanges = changesWithThisRun(run);
+    run.clusterDocuments = clusterWideFiles(*run.input.profile, plan, changes,
+                                            {Delivery::Folder, readiness, run.folderChanges});
     for (BundleFile &file : run.clusterDocuments)
         file.path.prepend(kClusterFolderInInstallation);
+    run.clusterDocuments.append(
+        {kChangeHistoryPath, QJsonDocument(changesToJson(run.folderChanges)).toJson()});
 }
 
 void describeFolderHandover(DeploymentRun &run)
 {
-    const auto isNew = [&run](const QString &node) {
-        return run.comparison.pending.value(node).changes.isNew;
-    };
     FolderHandover &handover = run.result.handover;
-    QStringList existingNodes = run.nodeIds();
-    existingNodes.removeIf(isNew);
-    RemainingWork &work = handover.work;
-    work = remainingWork(*run.input.profile, run.input.plan, work.readiness, existingNodes);
-    work.delivery = Delivery::Folder;
-    // The folders that were skipped or are unchanged need not be handed over.
-    for (QStringList &group : work.startGroups)
-        group.removeIf(std::not_fn(isNew));
-    work.startGroups.removeAll(QStringList());
-    work.needsFirewall = !work.startGroups.isEmpty();
-    work.needsPublishers &= std::ranges::any_of(run.comparison.pending, mayConcernPublishers);
-    work.existingNodes.removeIf([&run](const QString &node) {
-        return run.progressForNode(node).step != DeploymentStep::Configured ||
-               !run.comparison.pending.value(node).changesNode();
-    });
+    if (run.folderChanges.isEmpty())
+        return;
+    handover.work = remainingWork(*run.input.profile, run.input.plan,
+                                  {Delivery::Folder, handover.work.readiness, run.folderChanges});
     // Only a folder that this run has changed has the newest runbook.
     for (const NodeProgress &node : std::as_const(run.result.nodes)) {
         const QString path = run.input.plan.node(node.node)->folderOnThisComputer() + u'/' +

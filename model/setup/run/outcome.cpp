@@ -73,7 +73,7 @@ Outcome outcomeInFolders(const DeploymentResult &result)
     if (std::ranges::count(work.readiness.rows, ReadinessRow::State::Failing,
                            &ReadinessRow::state) > 0)
         outcome.severity = Outcome::Severity::Warning;
-    if (!work.existingNodes.isEmpty())
+    if (!work.change.changedNodes.isEmpty())
         outcome.details.append(Text::tr("To restart a running node, follow its UPDATE.txt."));
     if (!work.startGroups.isEmpty())
         outcome.details.append(

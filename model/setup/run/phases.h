@@ -74,9 +74,9 @@ void declineUnlessFailuresAreAccepted(DeploymentRun &run);
 
 // The functions of folderhandover.cpp, for a deployment in folders.
 
-/// Sets DeploymentRun::clusterDocuments.
+/// Sets DeploymentRun::folderChanges and DeploymentRun::clusterDocuments.
 void prepareFolderDocuments(DeploymentRun &run);
-/// Records the runbook's path and the start order of the new nodes in the result of a deployment.
+/// Records the runbook's path and the remaining work in the result of a deployment.
 void describeFolderHandover(DeploymentRun &run);
 
 } // namespace das

@@ -247,7 +247,9 @@ QByteArray bundleArchive(const DeploymentRun &run, const QString &node, RestartN
 {
     const BundleStamp stamp{run.outline.deployment, run.identity.id(), run.identity.author(),
                             run.agreement.clusterId, restartNeed};
-    const NodeBundles bundles(*run.input.profile, run.input.plan);
+    const NodeBundles bundles(
+        *run.input.profile, run.input.plan,
+        run.folderChanges.isEmpty() ? std::nullopt : std::optional(run.folderChanges.last()));
     QStringList pathsForCheck{kRecordPath, kChecksumsPath};
     for (const BundleFile &script : nodeScriptFiles())
         pathsForCheck.append(script.path);

@@ -64,7 +64,8 @@ private slots:
         QCOMPARE(fixture.headline(), u"Write 1 change into the folders of cluster?"_s);
         fixture.driver.saveScreenshot(u"homes-change"_s);
         fixture.deployAndWait();
-        QVERIFY2(fixture.detail().contains(u"Change and restart one node at a time"_s) &&
+        QVERIFY2(fixture.detail().contains(u"Stop all nodes"_s) &&
+                     fixture.detail().contains(u"→ other"_s) &&
                      !fixture.detail().contains(u"Firewall"_s),
                  qPrintable(fixture.detail()));
         {
@@ -93,19 +94,34 @@ private slots:
         QVERIFY(!fixture.driver.find(u"undoDeploymentButton"_s)->isEnabled());
     }
 
-    void history_and_review_remember_the_last_bundles()
+    void history_and_review_remember_each_set_of_bundles()
     {
         WizardWithFakeNodes fixture(false);
         fixture.driver.click(u"bundlesTargetRadio"_s);
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"zips"_s));
         fixture.enterPasswords();
         fixture.deployAndExpectHeadline(u"7 bundles are ready to hand over"_s);
+        fixture.driver.session().update({}, [](ClusterPlan &plan) {
+            plan.nodes.removeIf([](const NodePlan &node) { return node.id == "indexer2"_L1; });
+        });
+        fixture.waitForHeadline(u"Create 6 bundles with 1 change for sample?"_s);
+        fixture.deployAndExpectHeadline(u"6 bundles with 1 change"_s);
+        fixture.driver.session().update({}, [](ClusterPlan &plan) { plan.name = u"Orders"_s; });
+        fixture.waitForHeadline(u"Create 6 bundles with 1 change for Orders?"_s);
+        fixture.deployAndExpectHeadline(u"6 bundles with 1 change"_s);
         QVERIFY(fixture.driver.wizard().goToStep(u"history"_s));
         fixture.waitForHeadline(u"The nodes were not asked yet"_s);
-        const QList<QLabel *> labels =
-            fixture.driver.find(u"pastDeployment"_s)->findChildren<QLabel *>();
-        QVERIFY(labels.first()->text().startsWith(u"Bundles of "_s));
-        QVERIFY(labels.last()->text().contains(fixture.path(u"zips"_s)));
+        QStringList cards;
+        for (const QWidget *card :
+             fixture.driver.wizard().findChildren<QWidget *>(u"pastDeployment"_s)) {
+            const QList<QLabel *> labels = card->findChildren<QLabel *>();
+            QVERIFY(labels.first()->text().startsWith(u"Bundles of "_s));
+            cards.append(labels.last()->text());
+        }
+        QCOMPARE(cards.size(), 3);
+        QCOMPARE(cards.filter(u"indexer2: Stops the server for good"_s).size(), 1);
+        const QString newest = cards.filter(u"→ Orders"_s).value(0);
+        QVERIFY(newest.contains(fixture.path(u"zips"_s)) && newest.contains(u"node.sh undo 2"_s));
         QVERIFY(!fixture.driver.find(u"undoDeploymentButton"_s)->isEnabled());
         fixture.driver.saveScreenshot(u"history-bundles"_s);
 

@@ -117,6 +117,34 @@ private slots:
         QCOMPARE(fileContent(home() + kTruststore), sampleKeystore(u"trust.jks"_s));
     }
 
+    void publishers_trust_the_first_own_certificate_before_any_restart_data()
+    {
+        QTest::addColumn<bool>("isInFolders");
+        QTest::newRow("zips") << false;
+        QTest::newRow("folders") << true;
+    }
+
+    void publishers_trust_the_first_own_certificate_before_any_restart()
+    {
+        QFETCH(const bool, isInFolders);
+        const auto write = [&] {
+            const QString option = u" --accept key-change"_s;
+            return isInFolders ? run(u"deploy --local"_s + option) : createBundles(option);
+        };
+        QVERIFY_EXIT(write(), ExitDone);
+        useKeystore(u"issued.jks"_s);
+        const CliRun change = write();
+        const QByteArray output = change.err + change.out;
+        QVERIFY2(output.contains("1. Owners of the publishers: Trust the new certificate") &&
+                     output.contains("Stop all nodes"),
+                 output.constData());
+        if (!isInFolders)
+            QVERIFY_EXIT(installCreatedBundle(u" --accept key-change"_s), 0);
+        QVERIFY(fileContent(home() + u"/UPDATE.txt"_s)
+                    .simplified()
+                    .contains("until the sender confirms that the publishers trust"));
+    }
+
     void renewal_as_the_runbook_describes_it_installs_the_new_certificate()
     {
         QVERIFY_EXIT(run(u"keys"_s), ExitDone);

@@ -1,14 +1,18 @@
+#include "base/pack/zippack.h"
 #include "base/plan/planjson.h"
 #include "base/plan/sampleplan.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
 #include "cli/frame/commandcontext.h"
+#include "setup/output/bundle.h"
 #include "setup/output/samplepackzip.h"
 #include "setup/review/bundlereview.h"
 #include "support/clirun.h"
 #include "support/resultmacros.h"
+#include "support/standinpack.h"
 #include "support/testmain.h"
 
+#include <QDir>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -23,17 +27,55 @@ class TestLaterBundles : public QObject {
 
     QString path(const QString &name) const { return m_folder->filePath(name); }
 
-    /// Creates the bundles, and verifies which texts the command prints and which it does not.
-    void bundle(const QByteArrayList &present, const QByteArrayList &absent) const
+    /// Runs `command` with the plan, and verifies which texts it prints and which it does not.
+    void run(const QStringList &command, const QByteArrayList &present,
+             const QByteArrayList &absent) const
     {
         const QString plan = path(u"plan.dasplan"_s);
         QVERIFY_OK(writeFile(plan, planToJson(m_plan), kPublicFileMode));
-        const test::CliRun run =
-            test::runCliCommand({u"bundle"_s, plan, u"--out"_s, path(u"out"_s)});
-        QVERIFY2(run.exitCode == ExitDone, run.err.constData());
+        const test::CliRun result = test::runCliCommand(command + QStringList(plan));
+        const QByteArray output = result.err + result.out;
+        QVERIFY2(result.exitCode == ExitDone, output.constData());
         for (const QByteArray &text : present + absent)
-            QVERIFY2(run.err.contains(text) == present.contains(text),
-                     (text + '\n' + run.err).constData());
+            QVERIFY2(output.contains(text) == present.contains(text),
+                     (text + '\n' + output).constData());
+    }
+
+    void bundle(const QByteArrayList &present, const QByteArrayList &absent) const
+    {
+        run({u"bundle"_s, u"--out"_s, path(u"out"_s)}, present, absent);
+    }
+
+    void writeFolders(const QByteArrayList &present, const QByteArrayList &absent)
+    {
+        for (NodePlan &node : m_plan.nodes)
+            node.localFolder = path(u"folders/"_s + node.id);
+        run({u"deploy"_s, u"--local"_s, u"--yes"_s}, present, absent);
+    }
+
+    /// Starts again with the fully distributed sample, whose indexers have shards.
+    void useSevenNodes()
+    {
+        QVERIFY(QDir(path(u"out"_s)).removeRecursively());
+        m_plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+        m_plan.source = path(u"pack"_s);
+        m_plan.deploymentSync = {};
+        m_plan.databases.local = samplePlan(Pattern::MinimumHa, m_plan.product).databases.local;
+        QVERIFY_OK(test::StandInPack(m_plan.product).writeTo(m_plan.source));
+    }
+
+    QByteArray updateText() const
+    {
+        return bytesOrEmpty(*openZipPack(path(u"out/node2.zip"_s)).value(), kUpdateFileName)
+            .simplified();
+    }
+
+    /// Returns the table of the earlier changes in the runbook of `folder`.
+    QString earlierChanges(const QString &folder) const
+    {
+        return QString::fromUtf8(readFile(path(folder + u"/cluster/runbook.html"_s)).value())
+            .section(u"id=\"earlier\""_s, 1)
+            .section(u"</table>"_s, 0, 0);
     }
 
 private slots:
@@ -48,54 +90,139 @@ private slots:
         bundle({}, {"the bundles of"});
     }
 
-    void each_set_shows_its_own_change_and_still_names_the_purging()
+    void each_set_shows_only_its_own_change()
     {
-        bundle({"Nothing differs from the bundles of"}, {"Changed files", "existing nodes"});
+        bundle({"Nothing differs from the bundles of"}, {"Changed files", "What to do"});
         m_plan.eventStore.eventRetentionDays = 30;
-        bundle({"Compared with the bundles of", "→ 30", "of node1: analytics-config.xml\n",
-                "1. Administrators of the existing nodes"},
-               {"\n2. "});
-        bundle({"Nothing differs", "1. Administrators of the existing nodes"}, {});
+        bundle({"Compared with the bundles of", "of node1: analytics-config.xml\n", "older than 30",
+                "What changes\n   Days to keep events: none → 30\n", "1. Install each zip",
+                "2. Close the event ports", "3. Stop all nodes", "4. Start all nodes",
+                "5. Open the event ports", "6. Check the nodes"},
+               {"\n7. ", "time zone", "Earlier changes"});
+        bundle({"Nothing differs", "→ 30", "1. Install each zip"}, {"older than"});
         const QByteArray page = readFile(path(u"out/cluster/runbook.html"_s)).value();
-        QVERIFY(page.contains("of the existing nodes"));
-        QCOMPARE_LT(page.indexOf("of the existing nodes"), page.indexOf("Firewall administrator"));
+        QVERIFY(page.contains("→ 30"));
+        QCOMPARE_LT(page.indexOf("→ 30"), page.indexOf("Stop all nodes"));
+        QCOMPARE_LT(page.indexOf("Stop all nodes"), page.indexOf("<svg"));
         qputenv("DAS_SETUP_SVN_PASSWORD", "other-secret");
-        bundle({"Subversion password changes", "of node1: carbon.xml\n", "older than 30 days"},
-               {"→", "-secret"});
-        m_plan.eventStore.eventRetentionDays = 0;
-        bundle({"of node1: analytics-config.xml\n"}, {"older than"});
+        bundle({"Subversion password changes", "of node1: carbon.xml\n"},
+               {"→", "-secret", "older than"});
+        QVERIFY(earlierChanges(u"out"_s).contains(u"→ 30"_s));
+    }
+
+    void update_text_begins_with_the_change_and_what_the_sender_was_told()
+    {
+        QVERIFY(!updateText().contains("Compared with"));
+        m_plan.eventStore.eventRetentionDays = 30;
+        m_plan.registry.mount = RegistryMountMode::DiscardExisting;
+        run({u"bundle"_s, u"--accept=registry-loss"_s, u"--out"_s, path(u"out"_s)}, {}, {});
+        const QByteArray text = updateText();
+        const QByteArray top = text.left(text.indexOf("1. INSTALL"));
+        for (const char *part :
+             {"Compared with the sender's files of 2", "- Days to keep events: none -> 30",
+              "older than 30 days will be deleted",
+              "has confirmed these risks: - Delete the dashboards"})
+            QVERIFY2(top.contains(part), top.constData());
+        QVERIFY(!text.contains("--accept"));
     }
 
     void change_has_the_steps_that_it_needs()
     {
         m_plan.databases.users.name = u"other"_s;
-        bundle({"/other replaces", "1. Database administrator"}, {"publishers"});
+        bundle({"/other replaces", "1. Database administrator"}, {"Owners of the publishers"});
         m_plan.nodes[1].id = u"node3"_s;
         m_plan.nodes[1].ip = u"192.0.2.99"_s;
-        bundle({"1. Firewall", "of node3: Starts", "of node2: Stops"}, {"damaged", "first commit"});
+        const QByteArrayList steps{"1. Firewall",
+                                   "2. Database administrator",
+                                   "5. Administrator of node2: Stops",
+                                   "8. Administrator of node3: Follow",
+                                   "9. Open the event ports",
+                                   "11. Administrator of node2: Clears"};
+        bundle(steps, {"damaged", "first commit", "shards"});
         const QByteArray page = readFile(path(u"out/cluster/runbook.html"_s)).value();
         for (int repetition = 0; repetition < 2; ++repetition)
-            bundle({"Nothing differs", "1. Firewall", "of node3: Starts", "of node2: Stops"}, {});
+            bundle(steps + QByteArrayList{"Nothing differs"}, {});
         QCOMPARE(readFile(path(u"out/cluster/runbook.html"_s)).value(), page);
+        m_plan.name = u"Renamed"_s;
+        bundle({"1. Install each zip", "needs no restart"}, {"\n2. "});
+    }
+
+    void time_zone_is_named_by_its_set_and_by_the_later_ones()
+    {
+        m_plan.cluster.timeZone = u"Europe/Berlin"_s;
+        bundle({"→ Europe/Berlin", "Stop all nodes: Nodes in two time zones"}, {});
+        QVERIFY(updateText().contains("because the time zone changes"));
         m_plan.nodes[0].heapSize = u"3g"_s;
-        bundle({"1. Administrators of the existing nodes"}, {"\n2. "});
+        bundle({"Earlier changes have steps"}, {"time zone"});
+        QVERIFY(earlierChanges(u"out"_s).contains("Nodes in two time zones"_L1));
+    }
+
+    void removed_indexer_keeps_its_steps_and_a_dashboard_restarts_alone_data()
+    {
+        QTest::addColumn<bool>("isInFolders");
+        QTest::newRow("zips") << false;
+        QTest::newRow("folders") << true;
+    }
+
+    void removed_indexer_keeps_its_steps_and_a_dashboard_restarts_alone()
+    {
+        QFETCH(const bool, isInFolders);
+        const auto write = [&](const QByteArrayList &present, const QByteArrayList &absent) {
+            isInFolders ? writeFolders(present, absent) : bundle(present, absent);
+        };
+        useSevenNodes();
+        write({}, {"What changes"});
+        m_plan.nodes.removeIf([](const NodePlan &node) { return node.id == "indexer2"_L1; });
+        const QByteArrayList steps{"Administrator of indexer2: Stops the server for good",
+                                   "Administrator of indexer2: Passes its shards",
+                                   "clears its passwords"};
+        write(steps, {"Database administrator"});
+        m_plan.nodes.last().heapSize = u"3g"_s;
+        write({"→ 3g", "Restart dashboard", "Earlier changes have steps"},
+              {"Stop all nodes", "event ports"});
+        const QString earlier =
+            earlierChanges(isInFolders ? u"folders/dashboard/das-setup"_s : u"out"_s);
+        for (const QByteArray &step : steps)
+            QVERIFY2(earlier.contains(QLatin1StringView(step)), qPrintable(earlier));
+        if (isInFolders)
+            writeFolders({"The folders are up to date"}, {"What changes"});
+    }
+
+    void bundles_after_folders_are_a_change()
+    {
+        QVERIFY(QDir(path(u"out"_s)).removeRecursively());
+        writeFolders({}, {});
+        m_plan.nodes[1].heapSize = u"3g"_s;
+        bundle({"Compared with the folders", "→ 3g", "1. Install each zip"}, {"Firewall"});
+
+        // The user may write the folders before learning that their copies need bundles.
+        QVERIFY(QDir(path(u"out"_s)).removeRecursively());
+        writeFolders({"→ 3g", "needs a bundle instead"}, {});
+        QVERIFY(readFile(path(u"folders/node2/UPDATE.txt"_s))->contains("-> 3g"));
+        bundle({"Nothing differs from the folders", "→ 3g", "1. Install each zip"}, {});
+        QVERIFY(updateText().contains("-> 3g"));
     }
 
     void damaged_or_missing_zip_is_named()
     {
         QVERIFY_OK(writeFile(path(u"out/node2.zip"_s), "PK", kPrivateFileMode));
-        QCOMPARE(deploymentOfBundles(m_plan, path(u"out"_s)).value().backups.keys(),
-                 QStringList(u"node1"_s));
         bundle({"node2: Its earlier bundle is missing or damaged"}, {"Nothing differs"});
         QVERIFY(QFile::remove(path(u"out/node1.zip"_s)));
         bundle({"node1: Its earlier bundle is missing or damaged"}, {"Nothing differs"});
+    }
+
+    void change_is_named_after_the_zips_were_moved_away()
+    {
+        QVERIFY(QFile::remove(path(u"out/node1.zip"_s)) && QFile::remove(path(u"out/node2.zip"_s)));
+        m_plan.nodes[1].heapSize = u"3g"_s;
+        bundle({"→ 3g", "1. Install each zip"}, {"certificate", "password changes"});
     }
 
     void zips_of_another_cluster_do_not_count()
     {
         m_plan.name = u"Another"_s;
         m_plan.nodes[1].ip = u"192.0.2.99"_s;
-        bundle({}, {"the bundles of", "existing nodes"});
+        bundle({}, {"the bundles of", "What to do"});
     }
 
     void password_that_is_still_to_be_entered_is_no_change()

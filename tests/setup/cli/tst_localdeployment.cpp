@@ -121,12 +121,12 @@ private slots:
         m_plan.name = u"Renamed"_s;
         QVERIFY(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         const CliRun renaming = runDeploy();
-        QVERIFY2(renaming.exitCode == ExitDone && !renaming.out.contains("Who gets what"),
+        QVERIFY2(renaming.exitCode == ExitDone && !renaming.out.contains("What to do"),
                  renaming.out.constData());
         m_plan.nodes.last().heapSize = u"3g"_s;
         QVERIFY(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
         const QByteArray output = runDeploy().out;
-        const QByteArray steps = output.mid(output.indexOf("Who gets what"));
+        const QByteArray steps = output.mid(output.indexOf("What to do"));
         QVERIFY2(steps.contains(m_plan.nodes.last().home.toUtf8()) &&
                      !steps.contains(m_plan.nodes.first().home.toUtf8()),
                  output.constData());

@@ -94,6 +94,32 @@ private slots:
         QVERIFY(!text.contains("svn-secret"_L1));
     }
 
+    void change_names_its_jars_but_no_password_of_a_url()
+    {
+        ClusterChange change{.plan = m_plan,
+                             .earlierPlan = m_plan,
+                             .installedNodes = {u"receiver1"_s},
+                             .writtenFiles = {u"new.jar"_s},
+                             .removedFiles = {u"old.jar"_s}};
+        change.plan.deploymentSync.url = u"http://das:svn-secret@svn.example.com/other"_s;
+        const QString text = textOf(change.plan, {.changes = {change, change}});
+        QCOMPARE(text.count("New jar: new.jar"_L1), 2);
+        QCOMPARE(text.count("Removed jar: old.jar"_L1), 2);
+        QVERIFY(text.contains(u"→ http://das:"_s));
+        QVERIFY(!text.contains("svn-secret"_L1));
+    }
+
+    void node_that_is_written_alone_does_not_start_first()
+    {
+        const ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        const RemainingWork work =
+            remainingWork(*profileById(plan.product), plan,
+                          {.changes = {{.plan = plan, .newNodes = {u"node2"_s}}}});
+        const QList<HandoverStep> steps = handoverSteps(plan, work);
+        const auto start = std::ranges::find(steps, u"start"_s, &HandoverStep::section);
+        QVERIFY(start != steps.end() && start->task.startsWith("Lets node1 start first"_L1));
+    }
+
     void hand_over_and_steps_have_the_same_order()
     {
         const QString html = htmlOf(m_plan);
@@ -183,7 +209,7 @@ private slots:
         ClusterPlan plan = m_plan;
         for (NodePlan &node : plan.nodes)
             node.importedFrom = u"/nowhere"_s;
-        QCOMPARE(stepsOf(htmlOf(plan)), QStringList({u"restart"_s, u"clients"_s}));
+        QCOMPARE(stepsOf(htmlOf(plan)), QStringList(u"restart"_s));
         plan.nodes.last().importedFrom.clear();
         QCOMPARE(stepsOf(htmlOf(plan)), u"firewall databases restart start clients"_s.split(u' '));
     }
@@ -193,13 +219,15 @@ private slots:
         const Readiness readiness{
             {{ReadinessRow::Subject::Subversion, ReadinessRow::Observation::ReadyWithWarnings}}};
         const auto hasTask = [&readiness](const ClusterPlan &plan,
-                                          const std::optional<EarlierHandover> &earlier) {
-            return std::ranges::count(handoverSteps(plan, workForBundles(*profileById(plan.product),
-                                                                         plan, readiness, earlier)),
-                                      u"Subversion administrator"_s, &HandoverStep::recipient) > 0;
+                                          const QList<ClusterChange> &changes) {
+            const RemainingWork work = remainingWork(*profileById(plan.product), plan,
+                                                     {.readiness = readiness, .changes = changes});
+            return std::ranges::count(handoverSteps(plan, work), u"Subversion administrator"_s,
+                                      &HandoverStep::title) > 0;
         };
         QVERIFY(hasTask(m_plan, {}));
-        QVERIFY(!hasTask(m_plan, EarlierHandover{m_plan, {}}));
+        QVERIFY(!hasTask(
+            m_plan, {{.plan = m_plan, .earlierPlan = m_plan, .installedNodes = {u"receiver1"_s}}}));
         ClusterPlan imported = m_plan;
         imported.nodes.first().importedFrom = u"/nowhere"_s;
         QVERIFY(!hasTask(imported, {}));

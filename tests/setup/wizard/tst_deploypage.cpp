@@ -353,7 +353,9 @@ private slots:
         QCOMPARE(driver.find<QAbstractButton>(u"showChangesButton"_s)->text(),
                  u"&Show the 7 changed files"_s);
         driver.next();
-        driver.waitForDetail(u"Administrators of the existing nodes"_s);
+        driver.waitForDetail(u"Stop all nodes"_s);
+        QCOMPARE(fixture.headline(), u"7 bundles with 1 change"_s);
+        QVERIFY(driver.find(u"resultChanges"_s)->accessibleDescription().endsWith(u"→ 30."_s));
         driver.saveScreenshot(u"later-bundles-done"_s);
         QVERIFY(!driver.detail().contains(u"Firewall"_s));
     }

@@ -5,7 +5,8 @@
 #include "frame/widgets/controls.h"
 #include "frame/widgets/secondarylabel.h"
 #include "operate/steps/operatesteps.h"
-#include "setup/review/bundlereview.h"
+#include "setup/output/bundle.h"
+#include "setup/records/noderecord.h"
 #include "setup/review/interactiverun.h"
 
 #include <QBoxLayout>
@@ -30,6 +31,24 @@ QWidget *newDeploymentCard(const QString &title, const QStringList &lines)
     column->addWidget(heading);
     column->addWidget(new SecondaryLabel(lines.join(u'\n')));
     return card;
+}
+
+QStringList describeBundleSet(const ClusterChange &set)
+{
+    if (set.isFirstInstallation())
+        return {HistoryPage::tr("The first installation of: %1").arg(set.newNodes.join(u", "_s))};
+    return set.describe() + specialSteps(set);
+}
+
+/// Returns the further lines for the newest `set`, which was created in `folder`.
+QStringList describeNewestBundleSet(const ClusterChange &set, const QString &folder)
+{
+    QStringList lines{HistoryPage::tr("They were created in %1.").arg(folder)};
+    if (!set.isFirstInstallation())
+        lines.append(HistoryPage::tr("To take them back, run this in the folder of each node, and "
+                                     "restart as UPDATE.txt describes: %1")
+                         .arg(u"sh das-setup/node.sh undo "_s + set.id));
+    return lines;
 }
 
 DeployMessage messageForHistory(const DeploymentResult &result, bool isOfFolders)
@@ -61,7 +80,7 @@ bool hasNewerDeployment(const DeploymentResult &folders, const DeploymentResult 
 
 HistoryPage::HistoryPage(PlanSession &session, HostAccess &access)
     : PlanPage(session, kHistoryStep.title(),
-               tr("The deployments that are in effect and the last bundles, newest first."), {}),
+               tr("The deployments that are in effect and the sets of bundles, newest first."), {}),
       m_access(access),
       m_panel(new DeployPanel),
       m_undoButton(newButton(tr("&Undo last deployment..."), u"undoDeploymentButton"_s)),
@@ -130,7 +149,7 @@ void HistoryPage::readHistories(bool asksNodes)
                    readNodes = m_access.runOnHosts({.kind = DeploymentKind::History})](
                       ClusterTask &task, const DeploymentInput &input) {
         Histories histories;
-        histories.lastBundles = deploymentOfBundles(input.plan, bundleFolder);
+        histories.bundleSets = readBundleSets(input, bundleFolder);
         if (asksNodes)
             histories.ofNodes = readNodes(task, input, {});
         if (folders.skippedNodes.size() < input.plan.nodes.size())
@@ -186,14 +205,19 @@ void HistoryPage::showCards(const Histories &histories)
         addCards(histories.ofNodes->history, tr("Nodes: %1"));
     if (histories.ofFolders)
         addCards(histories.ofFolders->history, tr("Folders on this computer: %1"));
-    if (const auto &bundles = histories.lastBundles; bundles && !cards.contains(bundles->time))
+    const auto installed = cards;
+    for (const ClusterChange &set : histories.bundleSets) {
+        const QDateTime time = timeOfDeploymentId(set.id);
+        QStringList lines = describeBundleSet(set);
+        if (&set == &histories.bundleSets.last())
+            lines += describeNewestBundleSet(set, rememberedBundleFolder(session()));
+        if (!installed.contains(time))
+            lines.append(tr("No node was seen to have installed them."));
         cards.emplace(
-            bundles->time,
-            newDeploymentCard(tr("Bundles of %1")
-                                  .arg(bundles->time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"_s)),
-                              {tr("They are in %1. No node was seen to have installed them.")
-                                   .arg(rememberedBundleFolder(session())),
-                               tr("Nodes: %1").arg(bundles->backups.keys().join(u", "_s))}));
+            time, newDeploymentCard(
+                      tr("Bundles of %1").arg(time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"_s)),
+                      lines));
+    }
     delete std::exchange(m_list, new QWidget);
     auto *column = newLayout<QVBoxLayout>(m_list);
     for (const auto &[time, card] : cards)

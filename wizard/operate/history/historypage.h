@@ -3,13 +3,15 @@
 #include "frame/page/planpage.h"
 #include "operate/ssh/hostaccess.h"
 #include "setup/deploy/deploypanel.h"
+#include "setup/output/clusterchange.h"
 
 class QPushButton;
 
 namespace das {
 
 /// Lists the deployments that are in effect on the nodes and in the folders on this computer, as
-/// `das-setup undo --list` does, and offers to undo the newest one. It also lists the last bundles.
+/// `das-setup undo --list` does, and offers to undo the newest one. It also lists the sets of
+/// bundles.
 class HistoryPage : public PlanPage {
     Q_OBJECT
 
@@ -33,7 +35,7 @@ private:
     struct Histories {
         std::optional<DeploymentResult> ofNodes;
         std::optional<DeploymentResult> ofFolders;
-        std::optional<PastDeployment> lastBundles;
+        QList<ClusterChange> bundleSets;
     };
 
     RunRequest requestForFolders(DeploymentKind kind) const;

@@ -45,7 +45,9 @@ void BundlesTarget::refresh()
 {
     prefillOutputFolder();
     // All folders without bundles have the same review, so typing a path does not repeat it.
-    const bool hasEarlierSet = !existingBundles().isEmpty() && !isFolderOfOtherPlan();
+    const bool hasEarlierSet =
+        (!existingBundles().isEmpty() || !readExportNote(folder()).isEmpty()) &&
+        !isFolderOfOtherPlan();
     changes().requestFor(Delivery::Bundle, hasEarlierSet ? folder() : QString());
 }
 
@@ -148,8 +150,9 @@ void BundlesTarget::start()
         rememberBundleFolder(session().filePath(), m_prefilledOutputFolder);
     }
     m_secretWarnings = rowsForSecretWarnings();
-    m_runbookDetails = {.readiness = session().connectionTests().readiness(packs()),
-                        .earlier = changes().details().earlier};
+    const Readiness readiness = session().connectionTests().readiness(packs());
+    m_runbookDetails =
+        changes().details().runbookDetails(readiness, !readiness.describeFailedTests().isEmpty());
     *m_isStopRequested = false;
     m_writeWatcher.setFuture(runInBackground(
         [input = deploymentInputFromSession(session()), path = folder(), details = m_runbookDetails,
@@ -257,16 +260,19 @@ DeployResult BundlesTarget::resultForBundles(const QStringList &paths) const
     if (std::ranges::any_of(paths,
                             [](const QString &path) { return path.endsWith(kBackupCopySuffix); }))
         sentences.append(tr("Replaced files are kept, with ~ at the end of their names."));
-    if (m_runbookDetails.earlier && existingNodesOfPlan(plan()).isEmpty())
+    const RemainingWork work = remainingWork(*session().profile(), plan(), m_runbookDetails);
+    if (!work.isNewCluster() && changeOfPlanAlone(plan()).isFirstInstallation())
         sentences.append(tr("If the nodes are not installed yet, follow the runbook instead."));
     DeployResult result{tr("%n bundles are ready to hand over", nullptr, count()),
                         sentences.join(u' ')};
+    if (const auto changeCount = int(work.change.describe().size());
+        changeCount > 0 && work.change.earlierPlan)
+        result.headline = tr("%n bundles with %1", "with 3 changes", count())
+                              .arg(tr("%n changes", nullptr, changeCount));
     result.problems = m_secretWarnings;
     result.isInstalled = false;
-    addHandover(result,
-                workForBundles(*session().profile(), plan(), m_runbookDetails.readiness,
-                               m_runbookDetails.earlier),
-                folder() + u"/cluster/"_s + kRunbookFileName, [this](const NodePlan &node) {
+    addHandover(result, work, folder() + u"/cluster/"_s + kRunbookFileName,
+                [this](const NodePlan &node) {
                     const QString name = node.id + u".zip"_s;
                     return Chip{name, node.roles, folder() + u'/' + name};
                 });

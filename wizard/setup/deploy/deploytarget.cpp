@@ -113,15 +113,18 @@ void DeployTarget::addHandover(DeployResult &result, const RemainingWork &work,
     for (const HandoverStep &step : handoverSteps(plan(), work)) {
         CheckRow row{u"step%1"_s.arg(result.steps.size()),
                      step.isDone() ? CheckRow::State::Passed : CheckRow::State::NotChecked,
-                     step.recipient, step.task};
+                     step.title, step.task};
         for (const QString &name : step.clusterFiles)
             row.chips.append({.text = name, .path = clusterFolder.filePath(name)});
         for (const QString &id : step.nodes)
             row.chips.append(chipOfNode(*plan().node(id)));
         result.steps.append(row);
     }
-    result.stepsHeading = tr("Who gets what, in this order");
-    result.isFirstDeployment = work.isNewCluster;
+    result.changes = work.change.describe();
+    result.stepsHeading = work.heading();
+    if (const QString note = work.earlierStepsNote(); !note.isEmpty())
+        result.summary += u' ' + note;
+    result.isFirstDeployment = work.isNewCluster();
     result.secondaryAction = {tr("Open &runbook"), u"openRunbookButton"_s,
                               [this, runbookPath] { m_page.dialogs().openInBrowser(runbookPath); }};
 }

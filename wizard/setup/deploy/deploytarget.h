@@ -22,7 +22,8 @@ struct DeployResult {
     bool hasFailed = false;
     /// True if the nodes have got the password and the key that the user must now keep.
     bool isFirstDeployment = false;
-    bool isInstalled = true; ///< False if the nodes have yet to install what was written.
+    bool isInstalled = true;  ///< False if the nodes have yet to install what was written.
+    QStringList changes = {}; ///< The lines that name the change, above its steps.
     QString stepsHeading = {};
     QList<CheckRow> steps = {};
     std::optional<CheckAction> secondaryAction = {}; ///< The button beside the main button.

@@ -16,6 +16,7 @@ namespace das {
 ResultView::ResultView(PlanSession &session)
     : m_session(session),
       m_problems(new CheckList(u"resultProblems"_s, tr("Issues"))),
+      m_changes(new CheckList(u"resultChanges"_s, tr("Changes"), CheckList::Appearance::Framed)),
       m_stepsHeading(newHeading({}, 1.15)),
       m_steps(new CheckList(u"resultSteps"_s, {}, CheckList::Appearance::Framed)),
       m_keepLabel(new QLabel),
@@ -23,8 +24,8 @@ ResultView::ResultView(PlanSession &session)
       m_keepSection(createKeepSection())
 {
     auto *column = newLayout<QVBoxLayout>(this);
-    for (QWidget *part :
-         std::initializer_list<QWidget *>{m_problems, m_stepsHeading, m_steps, m_keepSection})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_problems, m_changes, m_stepsHeading,
+                                                          m_steps, m_keepSection})
         column->addWidget(part);
 }
 
@@ -53,6 +54,11 @@ void ResultView::showResult(const DeployResult &result)
 {
     m_problems->setRows(result.problems);
     m_problems->setVisible(!result.problems.isEmpty());
+    QList<CheckRow> changes;
+    for (const QString &line : result.changes)
+        changes.append({.id = u"change%1"_s.arg(changes.size()), .title = line, .icon = u"file"_s});
+    m_changes->setRows(changes);
+    m_changes->setVisible(!changes.isEmpty());
     m_stepsHeading->setText(result.stepsHeading);
     m_stepsHeading->setVisible(!result.steps.isEmpty());
     m_steps->setAccessibleName(result.stepsHeading);

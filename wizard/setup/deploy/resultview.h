@@ -26,6 +26,7 @@ private:
 
     PlanSession &m_session;
     CheckList *m_problems;
+    CheckList *m_changes;
     QLabel *m_stepsHeading;
     CheckList *m_steps;
     QLabel *m_keepLabel;

@@ -1,0 +1,46 @@
+#include "setup/review/reviewedchange.h"
+
+#include "base/plan/storedplan.h"
+#include "base/support/fileio.h"
+#include "base/support/languages.h"
+
+#include <QJsonDocument>
+
+namespace das {
+
+ClusterChange changeOfReview(const Review &review, const ClusterPlan &plan)
+{
+    ClusterChange change{.plan = planToStore(plan),
+                         .changedPasswordNames = review.changedPasswordNames,
+                         .newRetentionDays = review.newRetentionDays,
+                         .changesTimeZone = !review.timeZoneWarning.isEmpty()};
+    for (const NodePlan &planned : plan.nodes) {
+        const auto node = review.filesByNode.constFind(planned.id);
+        if (node == review.filesByNode.constEnd())
+            continue;
+        if (node->isNew) {
+            change.newNodes.append(planned.id);
+            continue;
+        }
+        change.installedNodes.append(planned.id);
+        if (!node->files.isEmpty() || node->changesStartCommand())
+            change.changedNodes.append(planned.id);
+        for (const FileChange &file : node->files)
+            (file.isDeleted() ? change.removedFiles : change.writtenFiles)
+                .append(file.path.section(u'/', -1));
+    }
+    change.writtenFiles.removeDuplicates();
+    change.removedFiles.removeDuplicates();
+    const EnglishTextScope english;
+    for (const Risk risk : review.risks)
+        change.confirmedRisks.append(riskTexts(risk).consent);
+    return change;
+}
+
+QList<ClusterChange> readChangesOfFolder(const QString &folder)
+{
+    const Result<QByteArray> json = readRegularFile(folder + u'/' + kChangeHistoryPath);
+    return changesFromJson(QJsonDocument::fromJson(json.value_or(QByteArray())).object());
+}
+
+} // namespace das
