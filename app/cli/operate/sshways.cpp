@@ -43,8 +43,7 @@ bool rejectDeployOptions(CommandContext &context)
 {
     const bool isLocal = context.hasFlag(u"--local"_s);
     const bool isCheck = context.hasFlag(u"--check"_s);
-    QStringList optionsForHosts = kRolloutFlags + sshOptionNames()
-                                  << u"--fetch-jars"_s << u"--give-up"_s;
+    QStringList optionsForHosts = kRolloutFlags + sshOptionNames() << u"--give-up"_s;
     if (!isCheck)
         optionsForHosts.append(u"--skip-host-checks"_s);
     if ((isLocal && rejectOptions(optionsForHosts, u"--local"_s, context)) ||
@@ -60,7 +59,15 @@ bool prepareSshDeployment(DeploymentInput &input, CommandContext &context)
     // Only a new node needs the pack.
     return requireSshSupport(input.plan, context) &&
            (!QFileInfo::exists(input.source) || openProductPack(input, input.source, context)) &&
-           fetchMissingJars(input, context);
+           fetchMissingJars(input,
+                            input.source.isEmpty() ? knownBaselines(input) : bundleBaselines(input),
+                            context);
+}
+
+bool prepareLocalCheck(DeploymentInput &input, CommandContext &context)
+{
+    return requireFolders(input, context) &&
+           fetchMissingJars(input, folderBaselines(input), context);
 }
 
 std::optional<DeploymentInput> loadInputForHosts(bool isLocal, CommandContext &context)
@@ -68,7 +75,7 @@ std::optional<DeploymentInput> loadInputForHosts(bool isLocal, CommandContext &c
     std::optional<DeploymentInput> input = loadValidPlan(context);
     // The run asks for the passwords that it needs and that are not stored.
     if (input &&
-        (isLocal ? requireFolders(*input, context) : prepareSshDeployment(*input, context)) &&
+        (isLocal ? prepareLocalCheck(*input, context) : prepareSshDeployment(*input, context)) &&
         loadStoredSecrets(*input, context))
         return input;
     return std::nullopt;
@@ -276,7 +283,6 @@ void extendDeployCommand(Command &command)
          {u"--give-up"_s, OptionKind::Flag,
           Text::tr("Gives up the nodes that are no longer in the plan and cannot be reached. "
                    "Otherwise, each deployment tries to remove them")}});
-    command.insertOptionsBefore(u"--take-over"_s, {fetchJarsOption()});
     command.insertOptionsBefore(u"--secrets"_s, rolloutOptions());
     command.run = [deployLocally = command.run](CommandContext &context) {
         if (rejectDeployOptions(context))

@@ -95,7 +95,7 @@ void runBundle(CommandContext &context)
         return;
     const std::optional<PackInspectionResults> packs =
         inspectBaselines(bundleBaselines(*input), *input, context);
-    if (!packs || !fetchMissingJars(*input, context))
+    if (!packs || !fetchMissingJars(*input, bundleBaselines(*input), context))
         return;
     printPackWarnings(*input, *packs, context);
     const std::optional<BundleReview> bundles = confirmBundles(*input, context);

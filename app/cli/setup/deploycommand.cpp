@@ -2,6 +2,7 @@
 
 #include "base/support/text.h"
 #include "cli/frame/acceptrisks.h"
+#include "cli/setup/fetchjars.h"
 #include "cli/setup/printreadiness.h"
 #include "cli/setup/rundeployment.h"
 #include "cli/setup/secretsource.h"
@@ -11,13 +12,16 @@ namespace das {
 
 namespace {
 
-/// Prints the warnings about the folders of the selected nodes. Returns what is known
-/// about the nodes' start, or std::nullopt after an error.
-std::optional<Readiness> prepareLocalFolders(const DeploymentInput &input, CommandContext &context)
+/// Downloads the jars that the folders of the selected nodes lack, if the user has asked for that,
+/// and prints the warnings about these folders. Returns what is known about the nodes' start, or
+/// std::nullopt after an error.
+std::optional<Readiness> prepareLocalFolders(DeploymentInput &input, CommandContext &context)
 {
     QList<Baseline> baselines = folderBaselines(input);
     baselines.removeIf(
         [&](const Baseline &baseline) { return !context.selectsNode(baseline.node.id); });
+    if (!fetchMissingJars(input, baselines, context))
+        return std::nullopt;
     std::optional<PackInspectionResults> packs = inspectBaselines(baselines, input, context);
     if (!packs)
         return std::nullopt;
@@ -96,6 +100,7 @@ Command deployCommand()
                   "removed. With --local: deploys even if a server runs, or if edited values are "
                   "overwritten")},
         acceptOption(kDeploymentRisks),
+        fetchJarsOption(),
         takeOverOption(),
         secretsOption()};
     return {
@@ -105,7 +110,8 @@ Command deployCommand()
                  "running server. Over SSH, missing databases and tables are created, and running "
                  "servers restart one after another if their files changed. Deployed nodes keep "
                  "their passwords, unless --secrets or the environment has new ones. With --local, "
-                 "it needs no root, Java or network. Ctrl-C stops after the current step; the same "
+                 "it needs no root, and Java and a network only for --fetch-jars. Ctrl-C stops "
+                 "after the current step; the same "
                  "command resumes from there. Exit code 1: a node failed, or the cluster is not "
                  "working afterwards."),
         {u"das-setup deploy orders.dasplan --user admin --owner wso2 --check"_s,

@@ -64,12 +64,10 @@ CommandOption fetchJarsOption()
             Text::tr("Downloads missing jars with Maven and includes them")};
 }
 
-bool fetchMissingJars(DeploymentInput &input, CommandContext &context)
+bool fetchMissingJars(DeploymentInput &input, QList<Baseline> baselines, CommandContext &context)
 {
     if (!context.hasFlag(u"--fetch-jars"_s))
         return true;
-    QList<Baseline> baselines =
-        input.source.isEmpty() ? knownBaselines(input) : bundleBaselines(input);
     baselines.removeIf(
         [](const Baseline &baseline) { return baseline.kind == BaselineKind::Missing; });
     const std::optional<PackInspectionResults> packs = inspectBaselines(baselines, input, context);

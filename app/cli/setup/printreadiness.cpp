@@ -23,9 +23,9 @@ QString remedyForAction(ReadinessRow::Action action)
         return Text::tr("To create them, run: %1").arg(u"das-setup databases --create --tables"_s);
     case ReadinessRow::Action::AddJars:
         return Text::tr(
-            "Add these jars to the plan, and repeat this command. For bundles, --fetch-jars "
-            "downloads them. Otherwise, each node's administrator must add them, as "
-            "START-HERE.txt describes.");
+            "Repeat this command with --fetch-jars, or after you have added these jars to the "
+            "plan. "
+            "Otherwise, each node's administrator must add them, as START-HERE.txt describes.");
     case ReadinessRow::Action::CheckHosts:
         return Text::tr("Each node's administrator checks the host, as START-HERE.txt describes.");
     case ReadinessRow::Action::None:

@@ -220,7 +220,7 @@ void runProbe(CommandContext &context)
     if (!input ||
         !loadSecrets(*input, requiredPasswordNames(input->plan, *probesToRun), context,
                      {kAdminPasswordName, kKeystorePasswordName}) ||
-        !fetchMissingJars(*input, context))
+        !fetchMissingJars(*input, knownBaselines(*input), context))
         return;
     const ProbeInput probeInput =
         withNodeDrivers({input->plan, input->profile, input->secrets}, inspectKnownFiles(*input));

@@ -33,6 +33,27 @@ private slots:
         qunsetenv(kAdminPasswordVariable);
     }
 
+    void every_way_to_deploy_downloads_missing_jars_data()
+    {
+        QTest::addColumn<QStringList>("options");
+        QTest::newRow("folders") << QStringList{u"--local"_s};
+        QTest::newRow("one folder") << QStringList{u"--local"_s, u"--node"_s, u"node2"_s};
+        QTest::newRow("check of folders") << QStringList{u"--local"_s, u"--check"_s};
+        QTest::newRow("SSH") << QStringList{u"--user"_s, u"admin"_s};
+    }
+
+    void every_way_to_deploy_downloads_missing_jars()
+    {
+        QFETCH(const QStringList, options);
+        const LocalPair pair;
+        const auto restorePath = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
+        qputenv("PATH", "/nowhere");
+        const CliRun run = pair.run(u"deploy"_s, options + QStringList{u"--fetch-jars"_s});
+        QVERIFY2(run.exitCode == ExitFailure && run.err.contains("mvn (Maven) is not installed"),
+                 run.err.constData());
+        QVERIFY(!QFileInfo::exists(pair.path(u"node2/das-setup"_s)));
+    }
+
     void bpmn_dashboards_follow_the_port_offset()
     {
         LocalPair pair(u"wso2ei-6.1.1"_s);
