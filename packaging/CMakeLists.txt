@@ -70,11 +70,12 @@ connections, shows every line that will change, and deploys over SSH or
 creates a bundle for each node.")
 
 set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_NAME das-setup)
+# The first cluster needs Java for keytool and for the test of the JDBC driver, and Maven to download that driver.
 # OpenSSH reaches the nodes. The Qt SQL driver is needed to test connections to PostgreSQL. MariaDB and Subversion are needed for the
 # sandbox, a trial cluster on this computer. Unlike the full MariaDB packages, the "-core" packages install no system service.
 set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_RECOMMENDS
-    "openssh-client, libqt6sql6-psql, mariadb-client-core, mariadb-server-core, subversion")
-set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_SUGGESTS "das-setup-wizard, default-jre-headless, libsecret-1-0, maven")
+    "default-jre-headless, maven, openssh-client, libqt6sql6-psql, mariadb-client-core, mariadb-server-core, subversion")
+set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_SUGGESTS "das-setup-wizard, libsecret-1-0")
 set(CPACK_DEBIAN_DAS-SETUP_DESCRIPTION "${common_description}
 
 This package contains the command line, which needs no display.")

@@ -9,6 +9,14 @@ cd "$(dirname "$0")/.."
 lintian --allow-root --fail-on error,warning \
     --suppress-tags initial-upload-closes-no-bugs,package-installs-java-bytecode build/release/packages/*.deb
 
+# The guide's first cluster needs these programs, so a default installation must bring them.
+for package in default-jre-headless maven; do
+    if ! dpkg-deb --field build/release/packages/das-setup_*.deb Recommends | grep -q -w "$package"; then
+        echo "The package das-setup does not recommend $package." >&2
+        exit 1
+    fi
+done
+
 # Control flow protection is not checked, because Debian's C runtime start files are built without it.
 hardening-check --nocfprotection build/release/app/das-setup build/release/app/das-setup-wizard
 # The _FORTIFY_SOURCE check is skipped for das-sql. The compiler proves its only buffer access safe, so it emits no

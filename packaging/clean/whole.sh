@@ -27,7 +27,7 @@ fi
 as_ordinary_user sh /mnt/commandline.sh
 test -x /usr/libexec/das-setup/das-sql
 
-echo "Trying the sandbox with the recommended packages"
+echo "Trying the sandbox with the packages that are recommended for it"
 install mariadb-client-core mariadb-server-core subversion
 setpriv --reuid=person --regid=person --clear-groups env HOME=/home/person das-setup sandbox /home/person/sandbox --once
 
