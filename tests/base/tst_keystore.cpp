@@ -58,11 +58,19 @@ private slots:
         QVERIFY(defaultCertificate.has_value());
         QCOMPARE(defaultCertificate->expiryTime,
                  QDateTime(QDate(2017, 6, 29), QTime(9, 13, 7), Qt::UTC));
-        QVERIFY(defaultCertificate->isWso2Default);
+        QVERIFY(defaultCertificate->hasWso2Subject());
         QVERIFY(!serverCertificate(defaultKeystore, u"b"_s)); // The entry "b" has no private key.
         const auto customCertificate =
             serverCertificate(test::sampleKeystore(u"own.jks"_s), u"das"_s);
-        QVERIFY(customCertificate && !customCertificate->isWso2Default);
+        QVERIFY(customCertificate && !customCertificate->hasWso2Subject());
+    }
+
+    void only_a_fingerprint_of_wso2_makes_a_default_keystore()
+    {
+        const QByteArray stock = test::sampleKeystore(u"stock.jks"_s);
+        QVERIFY(serverCertificate(stock, kDefaultKeyAlias).value().isWso2Default);
+        const QByteArray lookalike = test::sampleKeystore(u"lookalike.jks"_s);
+        QVERIFY(!serverCertificate(lookalike, kDefaultKeyAlias).value().isWso2Default);
     }
 
     void encrypted_keystore_yields_no_certificate()

@@ -4,7 +4,7 @@
 
 namespace das::test {
 
-/// The password of the sample keystores, except for stock.jks and trust.jks.
+/// The password of the sample keystores, except for stock.jks, lookalike.jks and trust.jks.
 inline constexpr char kSampleKeystorePassword[] = "Key-Secret-1";
 
 /// Returns the bytes of a keystore that the script in samplekeystores.cpp creates, such as

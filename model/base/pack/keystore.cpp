@@ -2,11 +2,13 @@
 
 #include "base/support/bigendian.h"
 #include "base/support/literals.h"
+#include "base/support/sha256.h"
 
 #include <QCryptographicHash>
 #include <QtEndian>
 
 #include <algorithm>
+#include <array>
 
 namespace das {
 
@@ -18,6 +20,20 @@ constexpr quint32 kJksPrivateKeyEntry = 1;
 constexpr quint32 kJksCertificateEntry = 2;
 constexpr qsizetype kJksHeaderSize = 12;
 constexpr qsizetype kJksChecksumSize = 20;
+
+/// The SHA-256 hashes of the public keys (SubjectPublicKeyInfo) in WSO2's default keystores
+/// (facts: vault, fingerprints).
+constexpr std::array kWso2KeyFingerprints{
+    "da909c62b1bdd210c5c70382b15c9aef0a5b423aa1072dce3ec172c93fbbd74f"_L1,
+    "eb479350c27268ca7197f6b928677f9bebb333e62f10ca49db07e56a73b2c961"_L1,
+    "ad874c42382e2a464a3dba787fb3a0b5e2de30100545742758a6fbf0cb6aca5e"_L1,
+    "ab9dbc9c2104a2799538f3ad93737ddf97b57adee210e70b175525404710b6ab"_L1,
+    "caa08ab78bb6223dd7f464a988b788e2fbd5a5899033b1cdf19f8727def145e3"_L1,
+    "28396ee1bcfc3cdddefa72692c6ab0ffe28424b6175af1cbd8f2d1adc153e5b1"_L1,
+    "b42a33122de66ccd94f7bc4ec3095a182675012cb7b03026cb33f559c56dd1d3"_L1,
+    "bbf5e12f2cda252921a6d4dee7814a22c489af71b8e849511e12b58fdba9f7e7"_L1,
+    "131376aa6c47751f0abd56b73a7d84fa7f90edeb7c2e26b8ff07df33af3c3632"_L1,
+    "914b840fcfd7194c2c278c6a9aecca5e7e7019ebb549107e75f61eb5d1a0d046"_L1};
 
 /// Reads big-endian binary data sequentially. Reads past the end return empty data or 0.
 class BinaryReader {
@@ -157,6 +173,18 @@ QByteArrayView findCertificateExtension(QByteArrayView der, QByteArrayView id)
     return {};
 }
 
+/// Returns true if the DER-encoded distinguished name `name` has the attribute `id` with `value`.
+bool hasNameAttribute(QByteArrayView name, QByteArrayView id, QByteArrayView value)
+{
+    for (BinaryReader parts(name); !parts.isAtEnd();) {
+        BinaryReader part(readDerValue(parts).content);
+        BinaryReader attribute(readDerValue(part).content);
+        if (readDerValue(attribute).content == id && readDerValue(attribute).content == value)
+            return true;
+    }
+    return false;
+}
+
 std::optional<ServerCertificate> parseDerCertificate(QByteArrayView der)
 {
     BinaryReader fields = certificateFieldReader(der);
@@ -170,9 +198,11 @@ std::optional<ServerCertificate> parseDerCertificate(QByteArrayView der)
     readDerValue(validityPeriodReader); // Skip the start of the validity period.
     certificate.expiryTime = parseDerTime(readDerValue(validityPeriodReader));
     certificate.subject = readDerValue(fields).content.toByteArray();
-    certificate.isWso2Default =
-        certificate.subject.contains("WSO2") && certificate.subject.contains("localhost");
+    const QByteArrayView keyAndLaterFields = fields.unreadBytes();
     certificate.publicKey = readDerValue(fields).content.toByteArray();
+    const QString fingerprint =
+        sha256HexDigest(keyAndLaterFields.chopped(fields.unreadBytes().size()).toByteArray());
+    certificate.isWso2Default = std::ranges::count(kWso2KeyFingerprints, fingerprint) > 0;
     certificate.names =
         parseAlternativeNames(findCertificateExtension(der, kAlternativeNamesExtensionOid));
     return certificate.expiryTime.isValid() ? std::optional(certificate) : std::nullopt;
@@ -231,6 +261,14 @@ QByteArray jksChecksum(const QByteArray &content, const QString &password)
 }
 
 } // namespace
+
+bool ServerCertificate::hasWso2Subject() const
+{
+    constexpr QByteArrayView kCommonNameOid = "\x55\x04\x03";   // 2.5.4.3
+    constexpr QByteArrayView kOrganizationOid = "\x55\x04\x0A"; // 2.5.4.10
+    return hasNameAttribute(subject, kCommonNameOid, "localhost") &&
+           hasNameAttribute(subject, kOrganizationOid, "WSO2");
+}
 
 bool ServerCertificate::isValidFor(const QString &name) const
 {
@@ -297,21 +335,20 @@ bool isTrustedBy(const ServerCertificate &certificate, const QList<KeystoreEntry
     });
 }
 
-QByteArray truststoreWithCertificate(QList<KeystoreEntry> entries,
+QByteArray truststoreWithCertificate(const QList<KeystoreEntry> &entries,
                                      const ServerCertificate &certificate, const QString &password)
 {
-    entries.removeIf([](const KeystoreEntry &entry) {
-        return entry.alias == kDefaultKeyAlias ||
-               (entry.certificate && entry.certificate->isWso2Default);
-    });
+    QString alias = kDefaultKeyAlias;
+    for (int number = 2; std::ranges::count(entries, alias, &KeystoreEntry::alias) > 0; ++number)
+        alias = kDefaultKeyAlias + QString::number(number);
     QByteArray bytes = bigEndianBytes(kJksMagicNumber) + bigEndianBytes(kJksVersion) +
                        bigEndianBytes(quint32(entries.size() + 1));
-    for (const KeystoreEntry &entry : std::as_const(entries))
+    for (const KeystoreEntry &entry : entries)
         bytes += entry.bytes;
     const quint64 creationTime = 0;
-    bytes += bigEndianBytes(kJksCertificateEntry) +
-             lengthPrefixedBytes<quint16>(kDefaultKeyAlias.data()) + bigEndianBytes(creationTime) +
-             lengthPrefixedBytes<quint16>("X.509") + lengthPrefixedBytes<quint32>(certificate.der);
+    bytes += bigEndianBytes(kJksCertificateEntry) + lengthPrefixedBytes<quint16>(alias.toUtf8()) +
+             bigEndianBytes(creationTime) + lengthPrefixedBytes<quint16>("X.509") +
+             lengthPrefixedBytes<quint32>(certificate.der);
     return bytes + jksChecksum(bytes, password);
 }
 

@@ -22,8 +22,8 @@ inline constexpr QLatin1StringView kDefaultKeystorePassword{"wso2carbon"};
 /// The TLS certificate that a server presents to its clients.
 struct ServerCertificate {
     QDateTime expiryTime;
-    /// True for WSO2's default certificate (CN=localhost, O=WSO2), whose private key is included in
-    /// every product pack.
+    /// True if the public key has the fingerprint of a key that WSO2 has published with its private
+    /// key (facts: vault, original certificates).
     bool isWso2Default = false;
     QByteArray der = {}; ///< The complete certificate in DER encoding.
     // The subject, issuer and public key are DER-encoded, and are only used to compare
@@ -35,6 +35,10 @@ struct ServerCertificate {
     QStringList names = {};
 
     bool isSelfSigned() const { return subject == issuer; }
+    /// Returns true if the subject has CN=localhost and O=WSO2, as all of WSO2's default
+    /// certificates do. Users also choose that subject for their own keys, so it justifies only a
+    /// warning.
+    bool hasWso2Subject() const;
     /// Returns true if the certificate covers the host `name`, literally or through a wildcard.
     bool isValidFor(const QString &name) const;
     /// Returns the certificate in the PEM format, which keytool, OpenSSL and browsers import.
@@ -73,12 +77,12 @@ bool isJksPasswordCorrect(const QByteArray &keystore, const QString &password);
 /// certificate authority (facts: vault, renewed certificate).
 bool isTrustedBy(const ServerCertificate &certificate, const QList<KeystoreEntry> &truststore);
 
-/// Returns a JKS truststore that contains `entries` and `certificate`. WSO2's default certificate
-/// and any old entry with the alias kDefaultKeyAlias are dropped.
+/// Returns a JKS truststore that contains `entries` and `certificate`. The certificate gets the
+/// alias kDefaultKeyAlias, followed by a number if one of the entries has that alias.
 ///
 /// Unlike keytool, this function produces the same bytes each time, so a deployment can tell that a
 /// node's truststore is up to date.
-QByteArray truststoreWithCertificate(QList<KeystoreEntry> entries,
+QByteArray truststoreWithCertificate(const QList<KeystoreEntry> &entries,
                                      const ServerCertificate &certificate, const QString &password);
 
 } // namespace das

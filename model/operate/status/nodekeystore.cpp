@@ -17,7 +17,8 @@ Result<QString> findNodeWithKey(QList<NodeState> nodes)
         std::ranges::find_if(nodes, [](const NodeState &node) { return node.failure.has_value(); });
     const Error noKeyError =
         failedNode == nodes.end()
-            ? Error{Text::tr("No node has a key of its own. To create one, run `das-setup keys` "
+            ? Error{Text::tr("No node has a key of its own in the JKS format. Copy a keystore of "
+                             "another format by hand. To create a key, run `das-setup keys` "
                              "without --from-nodes")}
             : Error{failedNode->failure.value_or(NodeFailure()).text(), failedNode->node};
     const auto certificateOf = [](const NodeState &node) {

@@ -30,6 +30,25 @@ QString knownTruststorePassword(const QByteArray &truststore, PackFiles &files)
     return {};
 }
 
+/// Returns the `entries` of a truststore that stay when the node gets `certificate`. The others are
+/// WSO2's default certificates, and the entry with which the node has trusted itself. That entry is
+/// known by its key, because users also import other servers' certificates under WSO2's alias.
+QList<KeystoreEntry> keptTruststoreEntries(QList<KeystoreEntry> entries,
+                                           const ServerCertificate &certificate,
+                                           const std::optional<ServerCertificate> &replaced)
+{
+    entries.removeIf([&](const KeystoreEntry &entry) {
+        const ServerCertificate trusted = entry.certificate.value_or(ServerCertificate());
+        // If the replaced keystore cannot be read, its key must not stay trusted either.
+        const bool mayBeOwnKey =
+            replaced ? trusted.publicKey == replaced->publicKey : entry.alias == kDefaultKeyAlias;
+        return trusted.isWso2Default ||
+               (entry.alias.startsWith(kDefaultKeyAlias) &&
+                (mayBeOwnKey || trusted.publicKey == certificate.publicKey));
+    });
+    return entries;
+}
+
 /// Adds the certificate to the node's truststore, which keeps its other certificates and its
 /// password (facts: vault, truststore). If that is not possible, adds a note for the user.
 Result<> addCertificateToTruststore(const ProductProfile &profile, const PackSource &pack,
@@ -69,12 +88,17 @@ Result<> addCertificateToTruststore(const ProductProfile &profile, const PackSou
                                    : QString(kDefaultKeystorePassword);
     const bool canRewriteTruststore = !password.isEmpty() && !isPkcs12(truststore.bytes) &&
                                       std::ranges::none_of(entries, &KeystoreEntry::isPrivateKey);
-    if (canRewriteTruststore)
+    if (canRewriteTruststore) {
+        const QList<KeystoreEntry> keptEntries = keptTruststoreEntries(
+            entries, certificate,
+            inspectInstalledKeystore(pack, profile, files).inspection.certificate);
         changes.files.append(binaryFileChange(
-            path, *file, truststoreWithCertificate(entries, certificate, password), truststore.mode,
+            path, *file, truststoreWithCertificate(keptEntries, certificate, password),
+            truststore.mode,
             Text::tr("Trusts the cluster's certificate instead of WSO2's default one")));
-    else if (!isTrustedBy(certificate, entries))
+    } else if (!isTrustedBy(certificate, entries)) {
         changes.notes.append(manualImportNote);
+    }
     return {};
 }
 

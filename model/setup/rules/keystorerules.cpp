@@ -192,24 +192,30 @@ bool hasDefaultPrivateKey(const KeystoreInspectionResult &inspectedKeystore)
     return inspectedKeystore.certificate && inspectedKeystore.certificate->isWso2Default;
 }
 
-/// Returns true if a node will be installed from a product pack that still has WSO2's default
-/// private key.
-bool installsDefaultPrivateKey(const RuleInput &input)
+/// Returns true if a node will get the keystore of the product pack.
+bool installsKeystoreOfPack(const RuleInput &input)
 {
-    const std::optional<PackInspectionResult> &pack = input.packs.source;
-    if (!pack || !pack->isUsable() ||
-        (pack->keystore.inspection.certificate && !hasDefaultPrivateKey(pack->keystore.inspection)))
-        return false;
-    return std::ranges::any_of(input.plan.nodes, [&input](const NodePlan &node) {
+    const auto startsFromPack = [&input](const NodePlan &node) {
         return input.homeWithProduct(node) == nullptr && !node.wasImported() &&
                node.templateNodeId.isEmpty();
-    });
+    };
+    return input.plan.security.keystore.isEmpty() && input.packs.source &&
+           input.packs.source->isUsable() && std::ranges::any_of(input.plan.nodes, startsFromPack);
+}
+
+/// Returns true if a node will be installed from a product pack that has no keystore of the user.
+bool installsDefaultPrivateKey(const RuleInput &input)
+{
+    if (!installsKeystoreOfPack(input))
+        return false;
+    const KeystoreInspectionResult &inspection = input.packs.source->keystore.inspection;
+    return inspection == KeystoreInspectionResult() || hasDefaultPrivateKey(inspection);
 }
 
 void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
 {
     const QString message = Text::tr("The nodes will have WSO2's default private key");
-    if (input.plan.security.keystore.isEmpty() && installsDefaultPrivateKey(input))
+    if (installsDefaultPrivateKey(input))
         issues.add(kKeystoreSettingKey, message, defaultPrivateKeyWarning(),
                    manualFix(keyPairCreationAdvice()));
     if (hasKeystoreFile(input.plan) &&
@@ -222,6 +228,32 @@ void checkDefaultPrivateKey(const RuleInput &input, Issues &issues)
             return KeystoreProblems();
         return KeystoreProblems{{Text::tr("The server still has WSO2's default private key"),
                                  defaultPrivateKeyWarning(), keyPairCreationAdvice()}};
+    });
+}
+
+KeystoreProblems findUnknownKeyWithWso2Subject(const RuleInput & /*input*/,
+                                               const KeystoreInspectionResult &inspectedKeystore)
+{
+    const std::optional<ServerCertificate> &certificate = inspectedKeystore.certificate;
+    if (!certificate || certificate->isWso2Default || !certificate->hasWso2Subject())
+        return {};
+    return {
+        {Text::tr("The private key may be one that WSO2 has published"),
+         Text::tr("Its certificate has WSO2's subject, but the key is none of the known default "
+                  "keys. DAS Setup protects it as your own."),
+         Text::tr("If you have not created this key yourself, give the cluster a new key pair")}};
+}
+
+void checkUnknownKeysWithWso2Subject(const RuleInput &input, Issues &issues)
+{
+    checkKeystoreOfPlan<findUnknownKeyWithWso2Subject>(input, issues);
+    if (installsKeystoreOfPack(input)) {
+        for (const KeystoreProblem &problem :
+             findUnknownKeyWithWso2Subject(input, input.packs.source->keystore.inspection))
+            issues.add(u"source"_s, problem.message, problem.consequence, manualFix(problem.fix));
+    }
+    addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {
+        return findUnknownKeyWithWso2Subject(input, home.keystore.inspection);
     });
 }
 
@@ -251,6 +283,8 @@ constexpr Rule kKeystoreRules[] = {
     {"keystore.untested", Severity::Hint, checkKeystoreOfPlan<findSkippedKeystoreChecks>,
      "vault, own keystore"},
     {"pack.key", Severity::Warning, checkDefaultPrivateKey, "vault, keystore", RuleSubject::Files},
+    {"pack.key-subject", Severity::Warning, checkUnknownKeysWithWso2Subject,
+     "vault, original certificates", RuleSubject::Files},
     {"pack.key-password", Severity::Hint, checkDefaultKeystorePassword, "vault, keystore",
      RuleSubject::Files},
     {"pack.keystore", Severity::Warning, checkInstalledKeystores, "vault, own keystore",

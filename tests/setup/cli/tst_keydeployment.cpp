@@ -88,6 +88,24 @@ class TestKeyDeployment : public QObject, private test::KeystoreFixture {
 private slots:
     void init() { resetFixture(); }
 
+    void truststore_keeps_a_foreign_certificate_whatever_its_alias_and_subject()
+    {
+        const ServerCertificate foreign =
+            serverCertificate(sampleKeystore(u"lookalike.jks"_s), kDefaultKeyAlias).value();
+        createFile(home() + kTruststore,
+                   truststoreWithCertificate({}, foreign, kDefaultKeystorePassword));
+        for (const QString &name : {u"own.jks"_s, u"usage.jks"_s}) {
+            useKeystore(name);
+            QVERIFY_EXIT(run(u"deploy --local --accept key-change"_s), ExitDone);
+            const QList<KeystoreEntry> entries =
+                readJksEntries(fileContent(home() + kTruststore)).value();
+            QCOMPARE(entries.size(), 2);
+            QVERIFY(entries[0].certificate == foreign);
+            QVERIFY(entries[1].certificate == serverCertificate(sampleKeystore(name), u"das"_s));
+            QVERIFY(describeKeystore(home() + kTruststore, "wso2carbon").contains("2 entries"));
+        }
+    }
+
     void pkcs12_keystore_is_deployed_or_converted()
     {
         useKeystore(u"expired.p12"_s);

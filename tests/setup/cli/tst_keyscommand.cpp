@@ -192,6 +192,7 @@ private slots:
         addRow("keypass.jks", "error keystore.unusable The key password differs");
         addRow("trust.jks", "error keystore.unusable");
         addRow("stock.jks", "warning pack.key The nodes will have WSO2's default private key");
+        addRow("lookalike.jks", "warning pack.key-subject The private key may be one that WSO2");
         addRow("issued.jks", "warning keystore.names The certificate lacks these names: node1");
     }
 

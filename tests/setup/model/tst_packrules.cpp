@@ -4,6 +4,7 @@
 #include "setup/rules/validate.h"
 #include "support/fakepack.h"
 #include "support/guideplan.h"
+#include "support/samplekeystores.h"
 #include "support/testmain.h"
 
 #include <QSet>
@@ -279,6 +280,16 @@ QList<Trace> tracesOfEarlierUse()
                packs.source->hazelcastConfigPath = u"repository/conf/etc/hazelcast.xml"_s;
                addInspectionForNode(plan, packs, 0).hazelcastConfigPath =
                    packs.source->hazelcastConfigPath;
+           });
+    addRow("unknown key with WSO2's subject", {u"warning pack.key-subject source"_s},
+           u"may be one that WSO2 has published"_s,
+           [](ClusterPlan &, PackInspectionResults &packs) {
+               packs.source->keystore.inspection.certificate =
+                   serverCertificate(test::sampleKeystore(u"lookalike.jks"_s), kDefaultKeyAlias);
+           });
+    addRow("PKCS12 keystore, which is not the default", {}, {},
+           [](ClusterPlan &, PackInspectionResults &packs) {
+               packs.source->keystore.inspection = {.isPkcs12 = true};
            });
     addRow("broken file", {u"error pack.unreadable source"_s}, u"cannot be read"_s,
            [](ClusterPlan &, PackInspectionResults &packs) {
