@@ -69,8 +69,11 @@ private slots:
     {
         const QByteArray stock = test::sampleKeystore(u"stock.jks"_s);
         QVERIFY(serverCertificate(stock, kDefaultKeyAlias).value().isWso2Default);
-        const QByteArray lookalike = test::sampleKeystore(u"lookalike.jks"_s);
-        QVERIFY(!serverCertificate(lookalike, kDefaultKeyAlias).value().isWso2Default);
+        QVERIFY(!isOwnKeystore(stock));
+        QVERIFY(!isOwnKeystore({}));
+        for (const QString &name :
+             {u"lookalike.jks"_s, u"own.jks"_s, u"expired.p12"_s, u"own.jceks"_s, u"text.jks"_s})
+            QVERIFY2(isOwnKeystore(test::sampleKeystore(name)), qPrintable(name));
     }
 
     void encrypted_keystore_yields_no_certificate()

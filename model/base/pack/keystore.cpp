@@ -310,6 +310,17 @@ std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore, c
     return std::nullopt;
 }
 
+bool isOwnKeystore(const QByteArray &keystore)
+{
+    QList<KeystoreEntry> keys = readJksEntries(keystore).value_or(QList<KeystoreEntry>());
+    keys.removeIf([](const KeystoreEntry &entry) { return !entry.isPrivateKey; });
+    if (keys.isEmpty())
+        return !keystore.isEmpty();
+    return std::ranges::any_of(keys, [](const KeystoreEntry &key) {
+        return !key.certificate || !key.certificate->isWso2Default;
+    });
+}
+
 bool isPkcs12(const QByteArray &keystore)
 {
     // A PKCS #12 file starts with an ASN.1 sequence (0x30) whose length is in the long form.

@@ -66,6 +66,10 @@ std::optional<QList<KeystoreEntry>> readJksEntries(const QByteArray &keystore);
 std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore,
                                                    const QString &alias);
 
+/// Returns true unless `keystore` is empty or is known to contain only WSO2's default private keys.
+/// A file that cannot be read without its password, or not at all, is therefore the user's own.
+bool isOwnKeystore(const QByteArray &keystore);
+
 /// Returns true if the keystore starts like a PKCS #12 file.
 bool isPkcs12(const QByteArray &keystore);
 

@@ -32,14 +32,16 @@ QString asGuardedValue(const QString &text)
                           : QString::fromLatin1(QUrl::toPercentEncoding(text, ":/,@+"));
 }
 
-/// A renewed certificate has the same public key.
+/// A renewed certificate has the same public key. If that key cannot be read, the whole keystore
+/// stands for it.
 QString fingerprintOfKey(const ProductProfile &profile, const PackSource &files)
 {
+    const QByteArray keystore = bytesOrEmpty(files, deployedKeystorePaths(profile).first());
+    if (!isOwnKeystore(keystore))
+        return kNoGuardedValue;
     const std::optional<ServerCertificate> certificate =
-        inspectKeystoreCached(bytesOrEmpty(files, deployedKeystorePaths(profile).first()), {})
-            .certificate;
-    return certificate && !certificate->isWso2Default ? shortFingerprint(certificate->publicKey)
-                                                      : kNoGuardedValue;
+        inspectKeystoreCached(keystore, {}).certificate;
+    return shortFingerprint(certificate ? certificate->publicKey : keystore);
 }
 
 QString fingerprintOfPassword(const ConfigValue &password)

@@ -159,9 +159,9 @@ bool replacesOwnKey(const ChangeSet &changes, const ProductProfile &profile)
         inspectKeystoreCached(file.before, {}).certificate;
     const std::optional<ServerCertificate> after =
         inspectKeystoreCached(file.after, {}).certificate;
-    if (!before)
-        return isPkcs12(file.before);
-    return !before->isWso2Default && (!after || after->publicKey != before->publicKey);
+    const bool keepsKey =
+        before && after && !before->isWso2Default && after->publicKey == before->publicKey;
+    return isOwnKeystore(file.before) && !keepsKey;
 }
 
 bool isKeystoreInstalled(const ProductProfile &profile, const PackSource &pack,

@@ -23,8 +23,8 @@ bool isKeystoreEditApplicable(const EditOp &op, const QString &path, DocumentKin
                               PackFiles &files);
 
 /// Returns true if `changes` replace the keystore by one with another key, unless the replaced key
-/// is WSO2's default. A renewed certificate has the same key. A PKCS #12 file cannot be read, so it
-/// counts as having another key.
+/// is WSO2's default. A renewed certificate has the same key. A keystore that cannot be read,
+/// such as a PKCS #12 or JCEKS file, counts as having another key.
 bool replacesOwnKey(const ChangeSet &changes, const ProductProfile &profile);
 
 /// Returns true if `pack` has the keystore with the contents `keystore`.
