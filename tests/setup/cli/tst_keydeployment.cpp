@@ -88,6 +88,27 @@ class TestKeyDeployment : public QObject, private test::KeystoreFixture {
 private slots:
     void init() { resetFixture(); }
 
+    void own_keystore_of_any_kind_is_replaced_only_after_a_confirmation_data()
+    {
+        QTest::addColumn<QString>("name");
+        for (const char *name : {"lookalike.jks", "own.jceks", "expired.p12", "text.jks"})
+            QTest::newRow(name) << QString::fromLatin1(name);
+    }
+
+    void own_keystore_of_any_kind_is_replaced_only_after_a_confirmation()
+    {
+        QFETCH(const QString, name);
+        for (const QString &folder : {home(), m_plan.source})
+            createFile(folder + kKeystore, sampleKeystore(name));
+        useKeystore(u"cluster.jks"_s);
+        const CliRun deployment = run(u"deploy --local"_s);
+        QVERIFY2(deployment.exitCode == ExitUsage && deployment.err.contains("--accept key-change"),
+                 deployment.err.constData());
+        QVERIFY_EXIT(createBundles(), ExitDone);
+        verifyInstallationIsRefused("--accept key-change");
+        QCOMPARE(fileContent(home() + kKeystore), sampleKeystore(name));
+    }
+
     void truststore_keeps_a_foreign_certificate_whatever_its_alias_and_subject()
     {
         const ServerCertificate foreign =
