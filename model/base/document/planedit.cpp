@@ -91,6 +91,17 @@ Result<QList<TextEdit>> planEdit(DocumentKind kind, const SourceText &source, co
     return handlerForFormat(kind).planEdit(source, op);
 }
 
+Result<QByteArray> withEditApplied(DocumentKind kind, const QByteArray &bytes, const EditOp &op,
+                                   const QString &file)
+{
+    const Result<SourceText> source = decodeDocument(kind, bytes, file);
+    if (!source)
+        return tl::unexpected(source.error());
+    return planEdit(kind, *source, op)
+        .and_then([&source](const QList<TextEdit> &edits) { return source->withEdits(edits); })
+        .map([](const SourceText &edited) { return edited.bytes(); });
+}
+
 Result<QString> currentValue(DocumentKind kind, const SourceText &source, const EditOp &op)
 {
     return handlerForFormat(kind).readValue(source, op);

@@ -114,6 +114,10 @@ Result<SourceText> decodeDocument(DocumentKind kind, const QByteArray &bytes, co
 /// operation or the value. The error names the file and, where possible, the line.
 Result<QList<TextEdit>> planEdit(DocumentKind kind, const SourceText &source, const EditOp &op);
 
+/// Returns the contents `bytes` of `file` after `op`. Fails like decodeDocument() and planEdit().
+Result<QByteArray> withEditApplied(DocumentKind kind, const QByteArray &bytes, const EditOp &op,
+                                   const QString &file);
+
 /// Returns the value that the file currently has at `op.location`, or an empty string if the entry
 /// is missing. `op.verb` must be Set, Uncomment or JavaOption.
 ///

@@ -32,11 +32,16 @@ Result<std::optional<PackFile>> PartialHome::read(const QString &path) const
         return m_folder->read(path.sliced(m_prefix.size()));
     if (path == "bin/version.txt"_L1)
         return PackFile{m_profile.versionLine.toUtf8()};
-    return m_samplePack->read(pathInSamplePack(path)).map([this](std::optional<PackFile> file) {
-        if (file) // The port offset is the only one of these values that depends on the product.
-            file->bytes.replace("<Offset>0",
-                                "<Offset>" + QByteArray::number(m_profile.traits.portOffset));
+    Result<std::optional<PackFile>> file = m_samplePack->read(pathInSamplePack(path));
+    // The port offset is the only one of these values that depends on the product.
+    const EditRule &offset = *std::ranges::find(m_profile.settingRules, u"server.offset"_s,
+                                                [](const EditRule &rule) { return rule.op.id; });
+    if (!file || !*file || path != offset.path)
         return file;
+    EditOp op = offset.op;
+    op.value = QString::number(m_profile.traits.portOffset);
+    return withEditApplied(offset.kind, (*file)->bytes, op, path).map([](const QByteArray &bytes) {
+        return std::optional(PackFile{bytes});
     });
 }
 

@@ -250,6 +250,8 @@ private:
             setting.path = m_profile.launcher;
             setting.kind = DocumentKind::Shell;
             setting.op.verb = EditVerb::JavaOption;
+        } else if (file.endsWith(".properties"_L1)) {
+            setting.kind = DocumentKind::Properties;
         }
         checkXmlPathSyntax(element, setting);
         m_profile.settingRules.append(setting);

@@ -3,7 +3,7 @@
 #include "base/plan/databases.h"
 #include "base/support/text.h"
 #include "operate/import/filesettings.h"
-#include "setup/change/peerfiles.h"
+#include "setup/change/leftbehind.h"
 #include "setup/script/readscript.h"
 
 #include <QRegularExpression>

@@ -346,15 +346,22 @@ Result<ChangeSet> ChangeCalculator::changesOfNewNodeFromPeer(const NodePlan &nod
                         {.isManaged = isManaged(peer.files),
                          .isCopyOfPeer = peerNode.id != node.id,
                          .keepsKey = keepsKey});
-    return applyPlanWithPasswords(applier, m_input, node, &peer.files, true)
+    const NodePlan namedNode =
+        withNamesForCopiedFiles(node, m_profile, m_input.plan, peerNode, *copies);
+    return applyPlanWithPasswords(applier, m_input, namedNode, &peer.files, true)
         .and_then([&](ChangeSet changes) {
             changes.isNew = true;
             changes.startsFromCopy = peer.baseline.kind == BaselineKind::Copy;
             QStringList &unrecorded = changes.unrecordedPaths;
             unrecorded = findUnrecordedCopies(*copies, peer.files, peer.baseline.unconfirmedPaths,
                                               original->current(), changes);
-            unrecorded += findUnplannedFiles({node, peerNode}, *original,
-                                             withChanges(start, changes.files), keepsKey);
+            // This check does not depend on the peer's record, which the servers' user can forge.
+            const OverlayPack result = withChanges(start, changes.files);
+            const QList<FileChange> planned =
+                changesWithoutPeer(namedNode, *original, result, keepsKey);
+            unrecorded += filesWithUnplannedLines(
+                m_profile, result, original->current(),
+                planned + changesWithoutPeer(peerNode, *original, result, keepsKey));
             unrecorded.removeDuplicates();
             unrecorded.sort();
             if (peerNode.roles != node.roles &&
@@ -364,18 +371,21 @@ Result<ChangeSet> ChangeCalculator::changesOfNewNodeFromPeer(const NodePlan &nod
                                          .arg(m_profile.launcher, peerNode.id));
             changes.notes +=
                 uncopiedEmptyFileNotes(m_profile, peerNode.id, peer.files, original->current());
+            if (peerNode.id != node.id)
+                changes.notes +=
+                    notesAboutMentionsOfPeer(m_profile, m_input.plan, peerNode, node, *copies,
+                                             withChanges(original->current(), planned), changes);
             return addCopiedFiles(m_profile, m_input.plan, peerNode, *copies, original->current(),
                                   changes)
                 .map([&changes] { return changes; });
         });
 }
 
-/// Returns the paths of a new node's `files` that contain a line which the plan does not explain.
-/// A line is explained if the `original` file has it, or if the plan writes it for one of `nodes`.
-/// This check does not depend on the peer's record, which the servers' user can forge.
-QStringList ChangeCalculator::findUnplannedFiles(const QList<NodePlan> &nodes,
-                                                 const NodeFiles &original, const PackSource &files,
-                                                 bool keepsKey)
+/// Returns the changes that the plan would make to the `original` files of `node` if it copied
+/// nothing but the jars in `files`. They tell which lines of a copied file the plan explains.
+QList<FileChange> ChangeCalculator::changesWithoutPeer(const NodePlan &node,
+                                                       const NodeFiles &original,
+                                                       const PackSource &files, bool keepsKey)
 {
     // A colleague may lack the plan's jars, which the node gets from its peer.
     OverlayPack withJars(original.current());
@@ -384,12 +394,9 @@ QStringList ChangeCalculator::findUnplannedFiles(const QList<NodePlan> &nodes,
             withJars.setFile(folder + u'/' + name, PackFile());
     }
     PlanApplier applier(m_profile, m_input.plan, withJars, {.isNew = true, .keepsKey = keepsKey});
-    QList<FileChange> planned;
-    for (const NodePlan &node : nodes)
-        planned += applyPlanWithPasswords(applier, m_input, node, nullptr, false)
-                       .value_or(ChangeSet())
-                       .files;
-    return filesWithUnplannedLines(m_profile, files, withJars, planned);
+    return applyPlanWithPasswords(applier, m_input, node, nullptr, false)
+        .value_or(ChangeSet())
+        .files;
 }
 
 /// Names what a node that starts from its `original` files lacks, compared with `peer`. Refuses the

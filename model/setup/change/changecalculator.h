@@ -67,8 +67,8 @@ private:
     bool replacesEditedFile(const ChangeSet &changes, const Member &peer);
     Result<ChangeSet> changesOfNewNodeFromPeer(const NodePlan &node, const NodeFiles &files,
                                                const Member &peer);
-    QStringList findUnplannedFiles(const QList<NodePlan> &nodes, const NodeFiles &original,
-                                   const PackSource &files, bool keepsKey);
+    QList<FileChange> changesWithoutPeer(const NodePlan &node, const NodeFiles &original,
+                                         const PackSource &files, bool keepsKey);
     void noteDifferencesFromPeer(const NodeFiles &original, const Member &peer, ChangeSet &changes);
 
     const DeploymentInput &m_input;

@@ -1,7 +1,6 @@
 #include "setup/change/leftbehind.h"
 
 #include "base/pack/home.h"
-#include "base/plan/planjson.h"
 #include "base/profile/purging.h"
 #include "base/support/text.h"
 #include "setup/change/peerfiles.h"
@@ -84,30 +83,57 @@ QStringList filesStillContainingAddress(const QString &address, QStringList path
     return paths;
 }
 
+/// Returns the paths of the files, such as carbon.xml, in which a node may store its own address.
 QStringList filesWithNodeAddress(const ProductProfile &profile)
 {
+    static const QStringList names =
+        u"axis2.xml carbon.xml catalina-server.xml data-bridge-config.xml designer.json "
+        "event-processor.xml hazelcast.properties metrics.xml spark-defaults.conf wso2server.sh"_s
+            .split(u' ');
     QStringList paths;
     for (const EditRule &editRule : profile.settingRules) {
-        if (isFileWithNodeAddress(editRule.path))
+        if (names.contains(editRule.path.section(u'/', -1)) && !paths.contains(editRule.path))
             paths.append(editRule.path);
     }
     return paths;
 }
 
-void replaceHostName(const QString &oldName, const QString &newName, const QString &path,
-                     const PackSource &pack, ChangeSet &changes)
+QStringList notesAboutOldAddress(const QString &address, const QStringList &paths,
+                                 const PackSource &pack, const ChangeSet &changes)
 {
-    auto file = std::ranges::find(changes.files, path, &FileChange::path);
-    if (file == changes.files.end()) {
-        const PackFile current = pack.read(path).value_or(std::nullopt).value_or(PackFile());
-        file = changes.files.insert(
-            file, {path, current.bytes, current.bytes, current.mode, false, false, {}});
+    const OverlayPack after = withChanges(pack, changes.files);
+    QStringList notes;
+    for (const QString &path : paths) {
+        if (const QString lines = linesWithAddress(bytesOrEmpty(after, path), address);
+            !lines.isEmpty())
+            notes.append(Text::tr("%1 still contains the old address %2 (lines: %3); change it "
+                                  "there if it means this node")
+                             .arg(pack.describe(path), address, lines));
     }
-    file->after = QString::fromLatin1(file->after)
-                      .replace(QRegularExpression(addressPattern(oldName)), newName)
-                      .toLatin1();
-    file->changes.append(
-        {u"node.renamed"_s, 0, oldName, newName, Text::tr("The node has a new host name"), false});
+    return notes;
+}
+
+/// Returns notes about the places where an administrator has entered a host name that the plan
+/// replaces, such as in metrics.xml.
+QStringList notesAboutOldHostNames(const ProductProfile &profile, const PackSource &pack,
+                                   const TemplateVariables &templateVariables,
+                                   const InstalledSettings &installedSettings,
+                                   const ChangeSet &changes)
+{
+    static const QRegularExpression ownHostName(uR"(\A(?!localhost\z)(?![\d.]+\z)[\w.-]+\z)"_s);
+    if (!installedSettings.proxyPort.isEmpty())
+        return {}; // The names are those of a load balancer.
+    const QString hostName = templateVariables.texts.value(u"node.hostName"_s);
+    const QString managementHostName = templateVariables.texts.value(u"node.managementHostName"_s);
+    QStringList notes;
+    for (const auto &[oldName, newName] :
+         {std::pair(installedSettings.hostName, hostName),
+          std::pair(installedSettings.managementHostName, managementHostName)}) {
+        if (oldName != newName && !newName.isEmpty() && oldName.contains(ownHostName))
+            notes += notesAboutOldAddress(oldName, filesWithNodeAddress(profile), pack, changes);
+    }
+    notes.removeDuplicates();
+    return notes;
 }
 
 /// Returns the user store configuration files that contain the database host of any of
@@ -183,6 +209,25 @@ QStringList notesAboutMissingSparkSettings(const ProductProfile &profile,
 
 } // namespace
 
+QString addressPattern(const QString &address)
+{
+    return u"(?<![\\w.-])%1(?![\\w-]|\\.\\w)"_s.arg(QRegularExpression::escape(address));
+}
+
+QString linesWithAddress(const QByteArray &file, const QString &address, const QByteArray &ignored)
+{
+    if (!file.contains(address.toUtf8()))
+        return {};
+    const QRegularExpression pattern(addressPattern(address));
+    const QByteArrayList lines = file.split('\n');
+    QStringList numbers;
+    for (qsizetype i = 0; i < lines.size(); ++i) {
+        if (QString::fromUtf8(lines[i]).contains(pattern) && !ignored.contains(lines[i].trimmed()))
+            numbers.append(QString::number(i + 1));
+    }
+    return numbers.join(u", "_s);
+}
+
 bool isSameServer(const QString &firstUrl, const QString &secondUrl)
 {
     const std::optional<DatabaseUrl> parsedFirstUrl = readJdbcUrl(firstUrl);
@@ -227,6 +272,9 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
             notes.append(Text::tr("The password of %1 stays in %2; set a new one there")
                              .arg(datasource.name, datasource.variable));
     }
+    if (installedSettings.isCopyOfPeer)
+        return notes; // The old addresses are those of the peer; see notesAboutMentionsOfPeer().
+    notes += notesAboutOldHostNames(profile, pack, templateVariables, installedSettings, changes);
     if (!installedSettings.isClusterMembershipConfigured ||
         installedSettings.isLocalMemberHostPlaceholder ||
         installedSettings.address == "127.0.0.1"_L1 || installedSettings.address.isEmpty() ||
@@ -239,41 +287,7 @@ QStringList staleSettingNotes(const ProductProfile &profile, const PackSource &p
                                 return !member.keys(installedSettings.address).isEmpty();
                             }))
         paths.removeIf([](const QString &path) { return path.endsWith("/axis2.xml"_L1); });
-    for (const QString &path :
-         filesStillContainingAddress(installedSettings.address, paths, pack, changes))
-        notes.append(
-            Text::tr("%1 still contains the old address %2; change it there if it means this node")
-                .arg(pack.describe(path), installedSettings.address));
-    return notes;
-}
-
-void replaceFormerHostNames(const ProductProfile &profile, const ClusterPlan &plan,
-                            const NodePlan &node, const PackSource &pack,
-                            const InstalledSettings &installedSettings, ChangeSet &changes)
-{
-    static const QRegularExpression ownHostName(uR"(\A(?!localhost\z)(?![\d.]+\z)[\w.-]+\z)"_s);
-    if (!installedSettings.proxyPort.isEmpty())
-        return; // The names are those of a load balancer.
-    for (const auto &[oldName, newName] :
-         {std::pair(installedSettings.hostName, node.hostName),
-          std::pair(installedSettings.managementHostName, node.managementHostName)}) {
-        if (oldName == newName || newName.isEmpty() || !oldName.contains(ownHostName))
-            continue;
-        const bool isUnambiguous =
-            oldName.contains(u'.') && !QString::fromUtf8(planToJson(plan))
-                                           .contains(QRegularExpression(addressPattern(oldName)));
-        for (const QString &path :
-             filesStillContainingAddress(oldName, filesWithNodeAddress(profile), pack, changes)) {
-            // The portal also has the URL of an Identity Server, which can run on the same host.
-            if (isUnambiguous && !path.endsWith("/designer.json"_L1))
-                replaceHostName(oldName, newName, path, pack, changes);
-            else
-                changes.notes.append(Text::tr("%1 still contains the old address %2; change it "
-                                              "there if it means this node")
-                                         .arg(pack.describe(path), oldName));
-        }
-    }
-    changes.notes.removeDuplicates();
+    return notes + notesAboutOldAddress(installedSettings.address, paths, pack, changes);
 }
 
 } // namespace das

@@ -6,6 +6,7 @@
 #include "base/pack/homeinmemory.h"
 #include "base/pack/packfiles.h"
 #include "base/support/text.h"
+#include "setup/change/leftbehind.h"
 
 #include <QDir>
 #include <QDirIterator>
@@ -93,43 +94,6 @@ QStringList generatedBundlePaths(const ProductProfile &profile, const PackSource
     return paths;
 }
 
-/// Replaces the IP address and host names of `templateNode`, the node from which `files` were
-/// copied, with those of `node`. The cluster member list in axis2.xml is left unchanged.
-void replaceTemplateNodeAddresses(HomeInMemory &files, const ClusterPlan &plan,
-                                  const NodePlan &templateNode, const NodePlan &node)
-{
-    for (QString NodePlan::*addressMember :
-         {&NodePlan::managementHostName, &NodePlan::hostName, &NodePlan::ip}) {
-        const auto sharesAddressWithTemplate = [&](const NodePlan &candidateNode) {
-            return candidateNode.id != templateNode.id &&
-                   candidateNode.*addressMember == templateNode.*addressMember;
-        };
-        if ((templateNode.*addressMember).isEmpty() ||
-            templateNode.*addressMember == "localhost"_L1 ||
-            (addressMember != &NodePlan::ip &&
-             templateNode.*addressMember == plan.cluster.loadBalancerHostName) ||
-            (addressMember != &NodePlan::ip &&
-             std::ranges::any_of(plan.nodes, sharesAddressWithTemplate)))
-            // Leave this address unchanged in the copied files, because it does not identify a
-            // single node. It is empty, "localhost", or a shared host name such as a load
-            // balancer's.
-            continue;
-        const QString oldAddressPattern = addressPattern(templateNode.*addressMember);
-        const QString replacementAddress =
-            (node.*addressMember).isEmpty() ? node.ip : node.*addressMember;
-        for (auto [path, file] : files.files.asKeyValueRange()) {
-            const QString notInMemberListLookbehind =
-                path.endsWith("/axis2.xml"_L1) ? u"(?<!<hostName>)"_s : QString();
-            if (isFileWithNodeAddress(path))
-                file.bytes =
-                    QString::fromLatin1(file.bytes)
-                        .replace(QRegularExpression(notInMemberListLookbehind + oldAddressPattern),
-                                 replacementAddress)
-                        .toLatin1();
-        }
-    }
-}
-
 /// Returns `node` with the address and the names that its `files` have. They differ from those of
 /// the plan if the same deployment renames the node.
 NodePlan withInstalledAddresses(NodePlan node, const HomeInMemory &files,
@@ -144,6 +108,42 @@ NodePlan withInstalledAddresses(NodePlan node, const HomeInMemory &files,
     node.hostName = read(u"server.hostName"_s);
     node.managementHostName = read(u"server.managementHostName"_s);
     return node;
+}
+
+/// Returns the addresses and host names that identify `peer`, in the plan or in its `files`. Those
+/// that it shares with a load balancer or another node do not, and neither does "localhost".
+QStringList ownAddressesOfPeer(const ProductProfile &profile, const ClusterPlan &plan,
+                               const NodePlan &peer, const HomeInMemory &files,
+                               const NodePlan &node)
+{
+    const NodePlan installed = withInstalledAddresses(peer, files, profile);
+    QStringList addresses{peer.ip,      peer.hostName,      peer.managementHostName,
+                          installed.ip, installed.hostName, installed.managementHostName};
+    QStringList shared{QString(), u"localhost"_s, plan.cluster.loadBalancerHostName, node.ip};
+    for (const NodePlan &other : plan.nodes) {
+        if (other.id != peer.id || other.id == node.id)
+            shared << other.hostName << other.managementHostName;
+    }
+    addresses.removeIf([&shared](const QString &address) { return shared.contains(address); });
+    addresses.removeDuplicates();
+    return addresses;
+}
+
+/// Makes the Secure Vault in the copied `files` use the keystore in the folder of `node`. The vault
+/// names its keystore by an absolute path (facts: vault, ciphertool.sh).
+Result<> moveVaultKeystore(HomeInMemory &files, const ProductProfile &profile, const NodePlan &peer,
+                           const NodePlan &node)
+{
+    const EditRule &setting = *std::ranges::find(profile.settingRules, u"vault.keystore"_s,
+                                                 [](const EditRule &rule) { return rule.op.id; });
+    const QString keystore = PackFiles(files, profile).value(setting).text;
+    if (peer.home.isEmpty() || node.home.isEmpty() || !keystore.startsWith(peer.home + u'/'))
+        return {};
+    EditOp op = setting.op;
+    op.value = node.home + keystore.sliced(peer.home.size());
+    QByteArray &bytes = files.files[setting.path].bytes;
+    return withEditApplied(setting.kind, bytes, op, files.describe(setting.path))
+        .map([&bytes](const QByteArray &edited) { bytes = edited; });
 }
 
 /// Removes from the `files` of `peer` those that `node` does not copy.
@@ -247,27 +247,6 @@ Result<> recordCopiedFile(const QString &path, const QByteArray &bytes,
 
 } // namespace
 
-bool isFileWithNodeAddress(const QString &path)
-{
-    static const QStringList filesWithNodeAddress{u"axis2.xml"_s,
-                                                  u"carbon.xml"_s,
-                                                  u"catalina-server.xml"_s,
-                                                  u"data-bridge-config.xml"_s,
-                                                  u"designer.json"_s,
-                                                  u"event-processor.xml"_s,
-                                                  u"hazelcast.properties"_s,
-                                                  u"jmx.xml"_s,
-                                                  u"metrics.xml"_s,
-                                                  u"spark-defaults.conf"_s,
-                                                  u"wso2server.sh"_s};
-    return filesWithNodeAddress.contains(path.section(u'/', -1));
-}
-
-QString addressPattern(const QString &address)
-{
-    return u"(?<![\\w.-])%1(?![\\w-]|\\.\\w)"_s.arg(QRegularExpression::escape(address));
-}
-
 QString userStoreFolder(const ProductProfile &profile)
 {
     return pathInAnalyticsServer(profile, u"repository/deployment/server/userstores"_s);
@@ -297,19 +276,51 @@ Result<HomeInMemory> filesToCopyFromPeer(const ProductProfile &profile, const Cl
                                      : readInstallationFolder(profile, peerFiles.current());
     if (!files)
         return files;
-    const NodePlan installedPeer = withInstalledAddresses(peer, *files, profile);
     for (const FileChange &file : withdrawn)
         files->files[file.path].bytes = file.after;
     removeUncopiedFiles(*files, profile, plan, peer, node);
-    replaceTemplateNodeAddresses(*files, plan, peer, node);
-    replaceTemplateNodeAddresses(*files, plan, installedPeer, node);
-    // Secure Vault names its keystore by an absolute path (facts: vault, ciphertool.sh).
-    if (const auto vaultSettings =
-            files->files.find(profile.configuration + u"/security/secret-conf.properties"_s);
-        vaultSettings != files->files.end() && !peer.home.isEmpty() && !node.home.isEmpty())
-        vaultSettings->bytes.replace('=' + peer.home.toUtf8() + '/',
-                                     '=' + node.home.toUtf8() + '/');
-    return files;
+    return moveVaultKeystore(*files, profile, peer, node).map([&files] { return *files; });
+}
+
+NodePlan withNamesForCopiedFiles(NodePlan node, const ProductProfile &profile,
+                                 const ClusterPlan &plan, const NodePlan &peer,
+                                 const HomeInMemory &copies)
+{
+    const QStringList addresses = ownAddressesOfPeer(profile, plan, peer, copies, node);
+    const NodePlan copied = withInstalledAddresses(peer, copies, profile);
+    for (QString NodePlan::*name : {&NodePlan::hostName, &NodePlan::managementHostName}) {
+        if ((node.*name).isEmpty() && addresses.contains(copied.*name))
+            node.*name = node.ip;
+    }
+    return node;
+}
+
+QStringList notesAboutMentionsOfPeer(const ProductProfile &profile, const ClusterPlan &plan,
+                                     const NodePlan &peer, const NodePlan &node,
+                                     const HomeInMemory &copies, const PackSource &planned,
+                                     const ChangeSet &changes)
+{
+    QStringList mentions = ownAddressesOfPeer(profile, plan, peer, copies, node);
+    if (!peer.home.isEmpty() && peer.home != node.home)
+        mentions.append(peer.home);
+    QStringList notes;
+    for (const auto &[path, copy] : copies.files.asKeyValueRange()) {
+        const FileChange *edited = changes.findFile(path);
+        const QByteArray &bytes = edited == nullptr ? copy.bytes : edited->after;
+        if (bytes.contains('\0'))
+            continue;
+        QByteArray explained = bytesOrEmpty(planned, path);
+        for (const QString &mention : bytes == explained ? QStringList() : mentions) {
+            // The peer belongs in the list of members, even if the plan does not write that list.
+            if (path.endsWith("/axis2.xml"_L1))
+                explained += "<hostName>" + mention.toUtf8() + "</hostName>";
+            if (const QString lines = linesWithAddress(bytes, mention, explained); !lines.isEmpty())
+                notes.append(Text::tr("%1 is copied from %2, and still contains %3 (lines: %4); "
+                                      "change it there if it means this node")
+                                 .arg(path, peer.id, mention, lines));
+        }
+    }
+    return notes;
 }
 
 QStringList uncopiedEmptyFileNotes(const ProductProfile &profile, const QString &peerId,

@@ -17,18 +17,26 @@ QStringList pathsCopiedFromTemplateNode(const ProductProfile &profile);
 /// Returns the folder of the secondary user stores, relative to the installation folder.
 QString userStoreFolder(const ProductProfile &profile);
 
-/// Returns true if `path` is a file, such as carbon.xml, in which a node stores its own address.
-/// When such a file is copied to another node, the address must be replaced.
-bool isFileWithNodeAddress(const QString &path);
-/// Returns a regular expression that matches `address` unless it is part of a longer address.
-QString addressPattern(const QString &address);
-
-/// Returns the files that the new `node` copies from `peer`, with the addresses of `node` in them.
+/// Returns the files that the new `node` copies from `peer`, before the plan is applied to them.
 /// `withdrawn` takes back the settings of the peer that the node does not have. Deployed artifacts
 /// are copied too, unless Subversion distributes them. Fails if a file cannot be read.
 Result<HomeInMemory> filesToCopyFromPeer(const ProductProfile &profile, const ClusterPlan &plan,
                                          const NodePlan &peer, const NodeFiles &peerFiles,
                                          const QList<FileChange> &withdrawn, const NodePlan &node);
+
+/// Returns `node` as the plan must be applied to its `copies`. If these have a host name of `peer`
+/// and the node has none, it gets its IP address in that place.
+NodePlan withNamesForCopiedFiles(NodePlan node, const ProductProfile &profile,
+                                 const ClusterPlan &plan, const NodePlan &peer,
+                                 const HomeInMemory &copies);
+
+/// Returns a note for each of the `copies` that still has an address, a host name or the folder of
+/// `peer` after `changes`. A line does not count if the node would also have it in `planned`, the
+/// files that it would get from the product pack. An example is an entry in the list of members.
+QStringList notesAboutMentionsOfPeer(const ProductProfile &profile, const ClusterPlan &plan,
+                                     const NodePlan &peer, const NodePlan &node,
+                                     const HomeInMemory &copies, const PackSource &planned,
+                                     const ChangeSet &changes);
 
 /// Returns a note for each empty configuration file of a peer, unless `originalPack` has it empty
 /// too. Such a file cannot be copied, because a FileChange without content deletes its file.

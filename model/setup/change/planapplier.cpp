@@ -343,7 +343,6 @@ Result<ChangeSet> PlanApplier::applyEdits(const NodePlan &node)
             !applyResult)
             return tl::unexpected(applyResult.error());
     }
-    replaceFormerHostNames(m_profile, m_plan, node, m_pack, *m_installedSettings, changes);
     if (!m_jarsToCopy) {
         Result<QList<FileChange>> jarChanges = jarsToCopy(m_profile, templateVariables, m_pack);
         if (!jarChanges)

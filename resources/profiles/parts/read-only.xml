@@ -1,4 +1,4 @@
-<!-- Lists the settings that DAS Setup reads when it imports a cluster but never writes. Attributes:
+<!-- Lists the settings that DAS Setup reads when it imports a cluster, and that no plan sets. Attributes:
      file     the file's path, relative to the configuration folder
      what     the setting's display name, shown if its value differs from the default
      issue    the ID of the issue to report if the nodes have different values -->
@@ -33,6 +33,8 @@
     <read id="truststore.location" file="carbon.xml" at="/Server/Security/TrustStore/Location"
           default="${carbon.home}/repository/resources/security/client-truststore.jks" what="the truststore"/>
     <read id="truststore.password" file="carbon.xml" at="/Server/Security/TrustStore/Password" secret="true"/>
+    <!-- A new node that copies this file gets its own folder in this path (facts: vault, ciphertool.sh). -->
+    <read id="vault.keystore" file="security/secret-conf.properties" at="keystore.identity.location" optional="true"/>
     <read id="mail.from" file="output-event-adapters.xml"
           at="/outputEventAdaptersConfig/adapterConfig[@type='email']/property[@key='mail.smtp.from']" optional="true"/>
     <read id="mail.host" file="output-event-adapters.xml"

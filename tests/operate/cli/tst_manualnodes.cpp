@@ -77,13 +77,13 @@ class TestManualNodes : public QObject, private test::ManualClusterFixture {
     void verifyNewNodeIsCopiedFrom(const QString &templateNodeId) const
     {
         const QString newNodeHome = home(u"indexer3"_s);
-        for (const QString &file : {kKeystore, kUserStoreXml, kConfFolder + u"user-mgt.xml"_s,
-                                    u"/repository/components/patches/patch0042/a.jar"_s})
+        for (const QString &file :
+             {kKeystore, kUserStoreXml, kConfFolder + u"user-mgt.xml"_s,
+              kConfFolder + u"etc/jmx.xml"_s, u"/repository/components/patches/patch0042/a.jar"_s})
             QCOMPARE(readFile(newNodeHome + file), readFile(home(templateNodeId) + file));
-        QCOMPARE(readFile(newNodeHome + kConfFolder + u"etc/jmx.xml"_s).value(),
-                 "<HostName>192.0.2.99</HostName>");
         QCOMPARE(readFile(newNodeHome + kConfFolder + u"hazelcast.properties"_s).value(),
-                 "a=192.0.2.99\nhazelcast.max.no.heartbeat.seconds=20\n");
+                 "a=" + m_plan.node(templateNodeId)->ip.toUtf8() +
+                     "\nhazelcast.max.no.heartbeat.seconds=20\n");
         // The mounts of the template node would delete the local registry of the new node.
         QCOMPARE(readFile(newNodeHome + kConfFolder + u"registry.xml"_s)
                      .value()

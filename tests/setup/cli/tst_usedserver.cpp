@@ -77,7 +77,7 @@ private slots:
         QVERIFY(!configuration(u"carbon.xml"_s).contains("/moved"));
     }
 
-    void old_host_name_stays_in_no_file()
+    void old_host_name_outside_its_setting_is_kept_and_named()
     {
         BundleScriptFixture::createFile(
             path(u"home/repository/conf/carbon.xml"_s),
@@ -85,9 +85,16 @@ private slots:
                 .replace(
                     "</Server>",
                     "<HostName>old.example</HostName><Link>https://old.example/</Link></Server>"));
-        QCOMPARE(deploy().exitCode, 0);
-        QVERIFY(configuration(u"carbon.xml"_s)
-                    .contains("https://" + m_plan.nodes[0].hostName.toUtf8() + '/'));
+        const test::CliRun deployment = deploy();
+        QCOMPARE(deployment.exitCode, 0);
+        const QByteArray carbonXml = configuration(u"carbon.xml"_s);
+        QVERIFY(carbonXml.contains("<HostName>" + m_plan.nodes[0].hostName.toUtf8() + '<'));
+        const qsizetype link = carbonXml.indexOf("https://old.example/");
+        QVERIFY(link > 0);
+        const QByteArray line = QByteArray::number(carbonXml.first(link).count('\n') + 1);
+        const QByteArray output = QByteArray(deployment.out + deployment.err).simplified();
+        QVERIFY2(output.contains("the old address old.example (lines: " + line + ')'),
+                 output.constData());
     }
 
     void publishers_get_the_host_name_of_a_standalone_server()
