@@ -375,8 +375,8 @@ Result<ChangeSet> ChangeCalculator::changesOfNewNodeFromPeer(const NodePlan &nod
                 changes.notes +=
                     notesAboutMentionsOfPeer(m_profile, m_input.plan, peerNode, node, *copies,
                                              withChanges(original->current(), planned), changes);
-            return addCopiedFiles(m_profile, m_input.plan, peerNode, *copies, original->current(),
-                                  changes)
+            return addCopiedFiles(m_profile, m_input.plan, peerNode, peer.files, *copies,
+                                  original->current(), changes)
                 .map([&changes] { return changes; });
         });
 }

@@ -36,6 +36,12 @@ struct Change {
     bool isWithdrawal = false; ///< True if the change takes `edit` back.
 };
 
+/// A file as it is on the node from which a new node copies it.
+struct FileOfPeer {
+    QString peerId;
+    QByteArray bytes;
+};
+
 /// The old and the new contents of one file in an installation folder.
 struct FileChange {
     QString path; ///< The path relative to the installation folder.
@@ -47,6 +53,8 @@ struct FileChange {
     bool isNew = false; ///< True if the file does not exist yet, in which case `before` is empty.
     bool isBinary = false;
     QList<Change> changes;
+    /// Set if a new node copies this text file. A diff then shows only how `after` differs from it.
+    std::optional<FileOfPeer> copiedFile = {};
 
     bool isDeleted() const { return !isNew && after.isEmpty(); }
 };

@@ -10,7 +10,6 @@
 
 #include <QDir>
 #include <QDirIterator>
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -218,7 +217,7 @@ QStringList uncopiedArtifactNotes(const ProductProfile &profile,
 /// if the file is identical to the product's original file.
 Result<> recordCopiedFile(const QString &path, const QByteArray &bytes,
                           const PackSource &originalPack, const QString &templateNodeId,
-                          ChangeSet &changes)
+                          const PackSource &templateNodeFiles, ChangeSet &changes)
 {
     const Result<std::optional<PackFile>> originalFile = originalPack.read(path);
     if (!originalFile)
@@ -231,9 +230,9 @@ Result<> recordCopiedFile(const QString &path, const QByteArray &bytes,
         file = changes.files.insert(file, {path, {}, bytes, fileBeforeCopy.mode, false, false, {}});
     file->before = fileBeforeCopy.bytes;
     file->isNew = !originalFile->has_value();
-    // A key or a password can be the whole content of a file, which must then not be shown.
-    static const QRegularExpression keyFile(uR"(/security/(?!.*\.(xml|properties|policy)\z))"_s);
-    file->isBinary = bytes.contains('\0') || path.contains(keyFile);
+    file->isBinary = bytes.contains('\0');
+    if (!file->isBinary)
+        file->copiedFile = {templateNodeId, bytesOrEmpty(templateNodeFiles, path)};
     const bool containsSecrets = path.contains("/security/"_L1) ||
                                  (!file->isBinary && !secretNamesIn(file->after).isEmpty());
     file->mode =
@@ -354,7 +353,7 @@ QStringList uncopiedEmptyFileNotes(const ProductProfile &profile, const QString 
 }
 
 Result<> addCopiedFiles(const ProductProfile &profile, const ClusterPlan &plan,
-                        const NodePlan &peer, const HomeInMemory &files,
+                        const NodePlan &peer, const NodeFiles &peerFiles, const HomeInMemory &files,
                         const PackSource &originalPack, ChangeSet &changes)
 {
     changes.peerId = peer.id;
@@ -364,7 +363,8 @@ Result<> addCopiedFiles(const ProductProfile &profile, const ClusterPlan &plan,
     if (plan.deploymentSync.kind != DeploymentSyncKind::Svn)
         changes.notes += uncopiedArtifactNotes(profile, files, originalPack, peer.id);
     for (const auto &[path, file] : files.files.asKeyValueRange()) {
-        if (Result<> added = recordCopiedFile(path, file.bytes, originalPack, peer.id, changes);
+        if (Result<> added = recordCopiedFile(path, file.bytes, originalPack, peer.id,
+                                              peerFiles.current(), changes);
             !added)
             return added;
     }

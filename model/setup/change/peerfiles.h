@@ -46,7 +46,7 @@ QStringList uncopiedEmptyFileNotes(const ProductProfile &profile, const QString 
 /// Makes `changes`, which start from the copied `files` of `peer`, start from `originalPack`, and
 /// adds notes about what is not copied. Fails if a file cannot be read.
 Result<> addCopiedFiles(const ProductProfile &profile, const ClusterPlan &plan,
-                        const NodePlan &peer, const HomeInMemory &files,
+                        const NodePlan &peer, const NodeFiles &peerFiles, const HomeInMemory &files,
                         const PackSource &originalPack, ChangeSet &changes);
 
 /// Returns the paths of the `copies` that differ from `originalPack`, although no deployment on the

@@ -202,7 +202,8 @@ std::vector<ComparedLine> comparedLines(const DecodedFile &before, const Decoded
 }
 
 /// Groups the changed lines and their context into the hunks of a unified diff.
-std::vector<std::span<const ComparedLine>> splitIntoHunks(std::span<const ComparedLine> lines)
+std::vector<std::span<const ComparedLine>> splitIntoHunks(std::span<const ComparedLine> lines,
+                                                          size_t contextLines)
 {
     std::vector<std::span<const ComparedLine>> hunks;
     size_t begin = 0;
@@ -210,12 +211,12 @@ std::vector<std::span<const ComparedLine>> splitIntoHunks(std::span<const Compar
     for (size_t i = 0; i < lines.size(); ++i) {
         if (lines[i].kind == LineKind::Context)
             continue;
-        const size_t contextBeginIndex = i - std::min<size_t>(i, kContextLines);
+        const size_t contextBeginIndex = i - std::min(i, contextLines);
         if (hunks.empty() || contextBeginIndex > end) {
             begin = contextBeginIndex;
             hunks.emplace_back();
         }
-        end = std::min(lines.size(), i + kContextLines + 1);
+        end = std::min(lines.size(), i + contextLines + 1);
         hunks.back() = lines.subspan(begin, end - begin);
     }
     return hunks;
@@ -224,8 +225,11 @@ std::vector<std::span<const ComparedLine>> splitIntoHunks(std::span<const Compar
 /// Iterates over the old or the new lines of a hunk, with passwords masked if requested.
 class HunkLineReader {
 public:
-    HunkLineReader(std::span<const ComparedLine> hunk, const DecodedFile &file,
-                   int ComparedLine::*lineNumberMember, PasswordVisibility passwordVisibility)
+    HunkLineReader(std::span<const ComparedLine> hunk, const ComparedLine &precedingLine,
+                   const DecodedFile &file, int ComparedLine::*lineNumberMember,
+                   PasswordVisibility passwordVisibility)
+        : m_firstLineNumber(precedingLine.*
+                            lineNumberMember) // An empty range names the line before it.
     {
         const auto hasLineNumber = [lineNumberMember](const ComparedLine &line) {
             return line.*lineNumberMember > 0;
@@ -268,11 +272,14 @@ private:
     qsizetype m_position = 0;
 };
 
-void addHunk(FileDiff &diff, std::span<const ComparedLine> hunk, const DecodedFile &before,
-             const DecodedFile &after, PasswordVisibility passwordVisibility)
+void addHunk(FileDiff &diff, std::span<const ComparedLine> hunk, const ComparedLine &precedingLine,
+             const DecodedFile &before, const DecodedFile &after,
+             PasswordVisibility passwordVisibility)
 {
-    HunkLineReader oldLineReader(hunk, before, &ComparedLine::before, passwordVisibility);
-    HunkLineReader newLineReader(hunk, after, &ComparedLine::after, passwordVisibility);
+    HunkLineReader oldLineReader(hunk, precedingLine, before, &ComparedLine::before,
+                                 passwordVisibility);
+    HunkLineReader newLineReader(hunk, precedingLine, after, &ComparedLine::after,
+                                 passwordVisibility);
     QString &text = diff.unified;
     text +=
         u"@@ -%1 +%2 @@\n"_s.arg(oldLineReader.formatHunkRange(), newLineReader.formatHunkRange());
@@ -291,14 +298,30 @@ void addHunk(FileDiff &diff, std::span<const ComparedLine> hunk, const DecodedFi
 }
 
 /// Returns the hunks of the diff, without the "---" and "+++" header lines.
-FileDiff computeDiffHunks(const FileChange &file, PasswordVisibility passwordVisibility)
+FileDiff computeDiffHunks(const QByteArray &before, const QByteArray &after, size_t contextLines,
+                          PasswordVisibility passwordVisibility)
 {
-    const DecodedFile oldFile(file.before);
-    const DecodedFile newFile(file.after);
+    const DecodedFile oldFile(before);
+    const DecodedFile newFile(after);
     FileDiff diff;
     const std::vector<ComparedLine> lines = comparedLines(oldFile, newFile);
-    for (const std::span<const ComparedLine> hunk : splitIntoHunks(lines))
-        addHunk(diff, hunk, oldFile, newFile, passwordVisibility);
+    for (const std::span<const ComparedLine> hunk : splitIntoHunks(lines, contextLines)) {
+        const ComparedLine precedingLine =
+            hunk.data() == lines.data() ? ComparedLine() : *std::prev(hunk.data());
+        addHunk(diff, hunk, precedingLine, oldFile, newFile, passwordVisibility);
+    }
+    return diff;
+}
+
+/// Names a copied file, and shows its edited lines without their context. The other lines are the
+/// peer's, and can have secrets that no name reveals, such as the path of a webhook.
+FileDiff diffOfCopiedFile(const QString &nodeId, const FileChange &file, const FileOfPeer &copied,
+                          PasswordVisibility passwordVisibility)
+{
+    FileDiff diff = computeDiffHunks(copied.bytes, file.after, 0, passwordVisibility);
+    if (!diff.unified.isEmpty())
+        diff.unified.prepend(u"--- a/%1/%3\n+++ b/%2/%3\n"_s.arg(copied.peerId, nodeId, file.path));
+    diff.unified.prepend(u"Copied from %1: %2/%3\n"_s.arg(copied.peerId, nodeId, file.path));
     return diff;
 }
 
@@ -309,12 +332,14 @@ FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
 {
     if (file.before == file.after)
         return {};
+    if (file.copiedFile)
+        return diffOfCopiedFile(nodeId, file, *file.copiedFile, passwordVisibility);
     const QString displayPath = nodeId + u'/' + file.path;
     const QString oldPathInHeader = file.isNew ? u"/dev/null"_s : u"a/"_s + displayPath;
     const QString newPathInHeader = u"b/"_s + displayPath;
     if (file.isBinary)
         return {u"Binary files %1 and %2 differ\n"_s.arg(oldPathInHeader, newPathInHeader), 0, 0};
-    FileDiff diff = computeDiffHunks(file, passwordVisibility);
+    FileDiff diff = computeDiffHunks(file.before, file.after, kContextLines, passwordVisibility);
     diff.unified.prepend(u"--- %1\n+++ %2\n"_s.arg(oldPathInHeader, newPathInHeader));
     return diff;
 }

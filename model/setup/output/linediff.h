@@ -19,7 +19,8 @@ struct FileDiff {
 };
 
 /// Returns the unified diff of one file with three lines of context. Passwords are masked after the
-/// comparison, so a changed password still appears as a changed line.
+/// comparison, so a changed password still appears as a changed line. A file that a new node copies
+/// is listed by name, with only those lines that are edited in it.
 FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
                      PasswordVisibility passwordVisibility);
 

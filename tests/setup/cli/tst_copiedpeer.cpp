@@ -76,6 +76,28 @@ private slots:
         QCOMPARE(m_pair->file(u"etc/jmx.xml"_s, u"node2"_s), jmxXml);
     }
 
+    void diff_names_the_copied_files_and_shows_only_their_edited_lines()
+    {
+        deployAndReplaceSecondNode();
+        const QString publisher = u"repository/deployment/server/eventpublishers/hook.xml"_s;
+        writeFileOfPeer(publisher, "<to>https://hooks.example/not-for-the-screen</to>\n");
+        QByteArray axis2Xml = m_pair->file(u"axis2/axis2.xml"_s);
+        const qsizetype address = axis2Xml.indexOf("\"localMemberHost\">192.0.2.217<");
+        axis2Xml.insert(axis2Xml.indexOf('\n', address) + 1, "<!-- old: not-for-the-screen -->\n");
+        writeFileOfPeer(u"repository/conf/axis2/axis2.xml"_s, axis2Xml);
+
+        const QByteArray printedDiff = m_pair->run(u"diff"_s).out;
+        QVERIFY(!deploy().isEmpty());
+        QVERIFY(QFileInfo::exists(m_pair->path(u"node2/"_s + publisher)));
+        const QByteArray diffOfBundle =
+            readFile(m_pair->path(u"node2/das-setup/changes.diff"_s)).value();
+        for (const QByteArray &diff : {printedDiff, diffOfBundle})
+            QVERIFY2(diff.contains("Copied from node1: node2/" + publisher.toUtf8()) &&
+                         diff.contains("\"localMemberHost\">192.0.2.218<") &&
+                         !diff.contains("not-for-the-screen"),
+                     diff.constData());
+    }
+
     void node_without_a_host_name_does_not_get_that_of_its_peer()
     {
         for (NodePlan &node : m_pair->plan.nodes)

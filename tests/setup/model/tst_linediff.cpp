@@ -30,6 +30,18 @@ class TestLineDiff : public QObject {
     Q_OBJECT
 
 private slots:
+    void copied_file_shows_its_edits_without_context()
+    {
+        FileChange change = makeFileChange("original\n", "a\nnew\nb\nd\n");
+        change.copiedFile = {u"peer"_s, "a\nb\nc\nd\n"};
+        QCOMPARE(unifiedDiff(u"n"_s, change, PasswordVisibility::Masked).unified,
+                 u"Copied from peer: n/conf/a.txt\n--- a/peer/conf/a.txt\n+++ b/n/conf/a.txt\n"
+                 "@@ -1,0 +2 @@\n+new\n@@ -3 +3,0 @@\n-c\n"_s);
+        change.after = change.copiedFile->bytes;
+        QCOMPARE(unifiedDiff(u"n"_s, change, PasswordVisibility::Shown).unified,
+                 u"Copied from peer: n/conf/a.txt\n"_s);
+    }
+
     void equal_files_have_no_diff()
     {
         QCOMPARE(

@@ -1,4 +1,5 @@
 #include "frame/widgets/elidedlabel.h"
+#include "setup/review/changesview.h"
 #include "setup/review/changetreemodel.h"
 #include "setup/review/diffview.h"
 #include "setup/review/plannedchanges.h"
@@ -60,6 +61,21 @@ private slots:
         DiffView view;
         view.show({u"--- a/n/x\n+++ b/n/x\n@@ -1,2 +0,0 @@\n-a\n-b\n"_s, 0, 2});
         QCOMPARE(view.toPlainText(), u"Lines 1 to 2\na\nb"_s);
+    }
+
+    void copied_file_shows_only_its_edited_lines()
+    {
+        const auto shownText = [](const QByteArray &after) {
+            FileChange file{u"hook.xml"_s, {}, after, 0644, true, false, {}};
+            file.copiedFile = {u"node1"_s, "secret\nold\n"};
+            const FileDiff diff = unifiedDiff(u"node2"_s, file, PasswordVisibility::Masked);
+            ChangesView view;
+            view.setDiffs({{{u"node2"_s, {{file, diff, diff.unified}}}}});
+            return view.findChild<DiffView *>()->toPlainText();
+        };
+        QCOMPARE(shownText("secret\nold\n"), u"This file is copied from node1 without a change."_s);
+        QCOMPARE(shownText("secret\nnew\n"), u"Lines 2 to 2\nold\nnew"_s);
+        QCOMPARE(shownText("secret\n"), u"Lines 2 to 2\nold"_s);
     }
 
     void diff_highlights_the_changed_words_data()

@@ -221,6 +221,9 @@ void ChangesView::showSelectedFileDiff()
             file.change.isNew ? tr("This file is added. It is not text: %1.")
                                     .arg(locale().formattedDataSize(file.change.after.size()))
                               : tr("This file is replaced. It is not text."));
+    if (const auto &copied = file.change.copiedFile; copied && copied->bytes == file.change.after)
+        return m_diffView->showNote(
+            tr("This file is copied from %1 without a change.").arg(copied->peerId));
     const int change = m_diffView->currentHunkIndex();
     m_diffView->show(
         {m_showPasswordsCheckBox->isChecked() ? file.unmaskedDiff : file.maskedDiff.unified,

@@ -137,9 +137,10 @@ void DiffView::addHeading(QStringView hunkHeader, Row &nextRow)
     const QRegularExpressionMatch match = hunkHeaderPattern.match(hunkHeader);
     nextRow.oldLineNumber = match.captured(1).toInt();
     nextRow.newLineNumber = match.captured(3).toInt();
-    // The heading shows line numbers of the new file, or of the old file if the file is deleted.
-    const int first = nextRow.newLineNumber > 0 ? nextRow.newLineNumber : nextRow.oldLineNumber;
-    const int lineCountCaptureGroup = nextRow.newLineNumber > 0 ? 4 : 2;
+    // The heading shows line numbers of the new file, or of the old file if the hunk only removes.
+    const bool hasNewLines = match.captured(4) != u'0';
+    const int first = hasNewLines ? nextRow.newLineNumber : nextRow.oldLineNumber;
+    const int lineCountCaptureGroup = hasNewLines ? 4 : 2;
     const int offsetOfLastHunkLine = match.hasCaptured(lineCountCaptureGroup)
                                          ? match.captured(lineCountCaptureGroup).toInt() - 1
                                          : 0;
