@@ -70,6 +70,7 @@ void runSample(CommandContext &context)
     ClusterPlan plan =
         folder.isEmpty() ? createExamplePlan(*pattern, productId) : samplePlan(*pattern, productId);
     plan.eventStore.innoDb = true;
+    plan.spark.compressionCodec = kRecommendedSparkCodec;
     plan.cluster.timeZone = kRecommendedTimeZone;
     plan.security.hasCustomAdminPassword = true;
     if (const QString clusterName = context.text(u"--name"_s); !clusterName.isEmpty())

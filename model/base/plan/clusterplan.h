@@ -249,6 +249,9 @@ struct ClusterSettings {
     bool operator==(const ClusterSettings &) const = default;
 };
 
+/// The only codec of Spark that loads no native library from /tmp (facts: spark, compression).
+inline constexpr QLatin1StringView kRecommendedSparkCodec{"lzf"};
+
 struct SparkPlan {
     /// The master URL of an external Spark cluster. If it is empty, the analyzer nodes run Spark.
     QString master;
@@ -257,6 +260,9 @@ struct SparkPlan {
     /// link points to the installation folder. Spark needs the same path on all nodes, even if
     /// their installation folders differ. Empty if no link is used.
     QString symbolicLink;
+    /// The codec with which Spark compresses its internal data, such as "lzf". If it is empty, the
+    /// analyzers keep the codec that they have.
+    QString compressionCodec;
     QJsonObject unknownKeys;
 
     bool operator==(const SparkPlan &) const = default;

@@ -391,6 +391,10 @@ constexpr Setting kSparkSettings[]{
          "Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server's libraries "
          "through this link. Leave it empty if all installation folders have the same path."),
      .title = QT_TRANSLATE_NOOP("das", "Symbolic link for Spark")},
+    {.key = "compressionCodec"_L1,
+     .accessor = kStructMemberAccessor<&SparkPlan::compressionCodec>,
+     .presence = OmittedIfDefault,
+     .title = QT_TRANSLATE_NOOP("das", "Compression codec of Spark")},
 };
 
 constexpr Setting kEventProcessorSettings[]{

@@ -15,7 +15,7 @@ namespace {
 /// belongs to a node.
 const QStringList kOptionalSettingKeys =
     u"registry/configPath eventStore/keepDays eventStore/innoDb cluster/failoverSeconds "
-    "cluster/timeZone cluster/publicName spark/symbolicLink heapSize hostName managementHostName"_s
+    "cluster/timeZone cluster/publicName spark/symbolicLink spark/compressionCodec heapSize hostName managementHostName"_s
         .split(u' ');
 
 QString planKeyOfOptionalSetting(const QString &key, qsizetype nodeIndex)

@@ -170,6 +170,22 @@ void importTimeZone(ImportState &state)
          Text::tr("Enter the time zone in the plan, unless all hosts have it"), Severity::Warning});
 }
 
+const QString kSparkCodecEditId = u"spark.compressionCodec"_s;
+
+/// Imports Spark's codec if all nodes have the same one. They need not, because the executors get
+/// it from their driver. The plan then gets none, so that it changes no node.
+void importSparkCodec(ImportState &state)
+{
+    NodeValues values;
+    for (const ImportedInstallation &home : std::as_const(state.homes)) {
+        if (home.plannedRoles().testFlag(Role::Analyzer))
+            values.append({&home, home.settingValue(kSparkCodecEditId)});
+    }
+    if (haveAllNodesSameValue(values))
+        importMajorityValue(state, u"spark/compressionCodec"_s, values, {},
+                            Text::tr("the compression codec of Spark"));
+}
+
 /// Detects whether the nodes use Secure Vault, and adds non-default connection pool sizes to the
 /// import summary. Warns of backups that have the vault's passwords in plain text.
 void importDatasourceSettings(ImportState &state)
@@ -221,8 +237,10 @@ void importSvnCommitterNode(ImportState &state)
 void importSettings(ImportState &state)
 {
     const TemplateVariables productFeatureFlags = conditionFlagsFor(state.profile, {}, {});
+    const QStringList idsImportedOnlyIfEqual{kServerTimeZoneEditId, kExecutorTimeZoneEditId,
+                                             kSparkCodecEditId};
     for (const EditRule &editRule : state.profile.settingRules) {
-        if (editRule.op.id != kServerTimeZoneEditId && editRule.op.id != kExecutorTimeZoneEditId &&
+        if (!idsImportedOnlyIfEqual.contains(editRule.op.id) &&
             productFeatureFlags.satisfies(
                 editRule.condition.split(u' ').filter(u"product."_s).join(u' ')))
             importSettingOfEditRule(state, editRule);
@@ -230,6 +248,7 @@ void importSettings(ImportState &state)
     inferImplicitPlanSettings(state);
     importNameNodes(state);
     importTimeZone(state);
+    importSparkCodec(state);
     state.plan.eventStore.innoDb = allNodesStoreEventsInInnoDb(state);
     importDatasourceSettings(state);
     importSvnCommitterNode(state);

@@ -30,6 +30,7 @@ ClusterPlan planWithDefaultsOf(const ClusterPlan &sample)
     plan.cluster.failoverSeconds = sample.cluster.failoverSeconds;
     plan.eventStore.kind = sample.eventStore.kind;
     plan.eventStore.innoDb = true;
+    plan.spark.compressionCodec = kRecommendedSparkCodec;
     plan.eventStore.dfsDataDir = sample.eventStore.dfsDataDir;
     plan.deploymentSync.kind = sample.pattern == Pattern::MinimumHa ? DeploymentSyncKind::None
                                                                     : sample.deploymentSync.kind;

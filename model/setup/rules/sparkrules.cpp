@@ -124,6 +124,19 @@ void checkSparkSymlinkClashOnHost(const RuleInput &input, Issues &issues)
             {Text::tr("Remove it"), [](ClusterPlan &plan) { plan.spark.symbolicLink.clear(); }});
 }
 
+void checkUnknownSparkCodec(const RuleInput &input, Issues &issues)
+{
+    const QString &codec = input.plan.spark.compressionCodec;
+    const bool isClassName = codec.contains(u'.');
+    if (codec.isEmpty() || isClassName ||
+        QStringList{u"lzf"_s, u"lz4"_s, u"snappy"_s}.contains(codec, Qt::CaseInsensitive))
+        return;
+    issues.add(u"spark/compressionCodec"_s, Text::tr("Spark has no codec \"%1\"").arg(codec),
+               Text::tr("Spark would fail to start."),
+               {Text::tr("Use %1").arg(kRecommendedSparkCodec),
+                [](ClusterPlan &plan) { plan.spark.compressionCodec = kRecommendedSparkCodec; }});
+}
+
 constexpr Rule kSparkRules[] = {
     {"spark.master-count.too-many", Severity::Error, checkTooManySparkMasters, "spark, masters"},
     {"spark.master-count.too-few", Severity::Error, checkTooFewSparkMasters, "spark, masters"},
@@ -138,6 +151,7 @@ constexpr Rule kSparkRules[] = {
      "spark, symbolic link"},
     {"spark.home.different", Severity::Hint, checkAnalyzersNeedExtraSymlinks,
      "spark, different folders"},
+    {"spark.codec.unknown", Severity::Error, checkUnknownSparkCodec, "spark, compression"},
 };
 
 } // namespace

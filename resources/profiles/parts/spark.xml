@@ -9,5 +9,7 @@
         <uncomment id="spark.symbolicLink" feature="spark" unset="" at="carbon.das.symbolic.link" value="${spark.symbolicLink}"
                    when="spark.symbolicLink" why="Same path to the installation folder on every node"
                    stock="" issue="import.spark.link" what="the symbolic link"/>
+        <uncomment id="spark.compressionCodec" feature="spark" unset="" at="spark.io.compression.codec" value="${spark.compressionCodec}"
+                   when="spark.compressionCodec" trimmed="true" why="Spark's default codec fails if /tmp is mounted with noexec"/>
     </file>
 </part>

@@ -54,6 +54,18 @@ private slots:
         QVERIFY(!QFileInfo::exists(pair.path(u"node2/das-setup"_s)));
     }
 
+    void imported_nodes_keep_their_different_spark_codecs()
+    {
+        LocalPair pair;
+        pair.simulateManualSetup();
+        const QString name = u"analytics/spark/spark-defaults.conf"_s;
+        QVERIFY_OK(writeFile(pair.path(u"node1/repository/conf/"_s + name),
+                             pair.file(name) + "\nspark.io.compression.codec lz4\n",
+                             kPublicFileMode));
+        QCOMPARE(pair.import().exitCode, int(ExitDone));
+        QCOMPARE(pair.run(u"diff"_s).out, QByteArray());
+    }
+
     void bpmn_dashboards_follow_the_port_offset()
     {
         LocalPair pair(u"wso2ei-6.1.1"_s);

@@ -114,6 +114,8 @@ QMap<QString, RowCheck> checksBySetting()
          {u"carbon.spark.master %1"_s, spark, {u"carbon.spark.master"_s}}},
         {u"spark-defaults.conf: executor options"_s,
          {u"extraJavaOptions"_s, spark, {u"spark.executor.extraJavaOptions"_s}}},
+        {u"spark-defaults.conf: compression codec"_s,
+         {u"codec"_s, spark, {u"spark.io.compression.codec"_s}, {}, true}},
         {u"spark-defaults.conf: dispatcher threads"_s,
          {u"dispatcher"_s, spark, {u"spark.rpc.netty.dispatcher.numThreads"_s}}},
         {u"Scripts with Spark's link"_s, {u"%1 file"_s, u"changed files"_s}},

@@ -722,6 +722,8 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.spark.masterCount = 0; });
     addRow("hint spark.master-count.single spark/masterCount",
            [](ClusterPlan &plan) { plan.spark.masterCount = 1; });
+    addRow("error spark.codec.unknown spark/compressionCodec",
+           [](ClusterPlan &plan) { plan.spark.compressionCodec = u"zstd"_s; });
     addRow("error spark.symbolic-link.not-absolute spark/symbolicLink",
            [](ClusterPlan &plan) { plan.spark.symbolicLink = u"home/link"_s; });
     addRow("error spark.symbolic-link.missing spark/symbolicLink", [](ClusterPlan &plan) {

@@ -1,3 +1,4 @@
+#include "setup/rules/initialplan.h"
 #include "support/editedhomes.h"
 #include "support/guideplan.h"
 #include "support/resultmacros.h"
@@ -64,6 +65,17 @@ private slots:
                  withoutFolder.contains(product)
                      ? QStringList{u"-Dcarbon.config.dir.path=/home/das_symlink/conf"_s}
                      : QStringList());
+    }
+
+    void only_a_new_plan_sets_the_codec_that_needs_no_native_library()
+    {
+        const QString key = u"spark.io.compression.codec"_s;
+        InMemoryHomes homes(pairPlan(u"wso2das-3.1.0"_s));
+        QCOMPARE(sparkValues(homes, key), QStringList());
+        homes.plan.spark.compressionCodec =
+            createInitialPlan(Pattern::MinimumHa, homes.plan.product).spark.compressionCodec;
+        homes.deploy();
+        QCOMPARE(sparkValues(homes, key), QStringList{u"lzf"_s});
     }
 
     void executors_find_the_configuration_without_a_link()
