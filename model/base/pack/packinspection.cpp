@@ -191,6 +191,7 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
     inspection.productId = profile.id;
     inspection.missingFiles = missingFiles(pack, profile);
     inspection.unreadableFiles = findUnreadableFiles(pack, profile, files);
+    inspection.scriptsWithWindowsLineEnds = findScriptsWithWindowsLineEnds(pack, profile);
     inspection.editedFiles = files.editedFiles();
     inspection.customUserStores = customUserStores(pack, profile);
     inspection.nodeId = readNodeIdFile(pack, profile);
@@ -240,6 +241,25 @@ PackInspectionResult inspectPackFiles(const PackSource &pack, const ProductProfi
     if (!pack.fileNames(profile.osgiBundleFolder).filter(svnKitJarPattern).isEmpty())
         inspection.installedJarNames.append(kSvnKitBundleJar.name);
     return inspection;
+}
+
+QStringList startScriptPaths(const ProductProfile &profile)
+{
+    return {profile.launcher, pathInServerFolder(profile, u"bin/load-spark-env-vars.sh"_s)};
+}
+
+QStringList findScriptsWithWindowsLineEnds(const PackSource &pack, const ProductProfile &profile)
+{
+    const auto isDamagedLine = [](const QByteArray &line) {
+        return line.endsWith('\r') && !line.trimmed().startsWith('#');
+    };
+    QStringList paths;
+    for (const QString &path : startScriptPaths(profile)) {
+        const QByteArray script = bytesOrEmpty(pack, path);
+        if (script.contains('\r') && std::ranges::any_of(script.split('\n'), isDamagedLine))
+            paths.append(path);
+    }
+    return paths;
 }
 
 QStringList customUserStores(const PackSource &pack, const ProductProfile &profile)

@@ -53,6 +53,7 @@ struct PackInspectionResult {
     QStringList missingFiles;
     /// The errors of the configuration files that exist, but cannot be read or parsed.
     QList<Error> unreadableFiles;
+    QStringList scriptsWithWindowsLineEnds; ///< See findScriptsWithWindowsLineEnds().
     /// The paths of the files in which a setting differs from its original value.
     QStringList editedFiles;
     bool wasDeployed = false; ///< True if a bundle was installed or unzipped in this folder.
@@ -166,5 +167,13 @@ QHash<QString, PackInspectionResult> inspectInstallationFolders(const QStringLis
 
 /// Inspects the product pack at `packPath`, and the folders and copies of the plan's nodes.
 PackInspectionResults inspectFilesOfPlan(const ClusterPlan &plan, const QString &packPath);
+
+/// Returns the relative paths of the shell scripts that start a server: the launcher, and the
+/// script that it reads (facts: launcher, line ends).
+QStringList startScriptPaths(const ProductProfile &profile);
+
+/// Returns those of startScriptPaths() that cannot run, because a command in them ends with a
+/// carriage return.
+QStringList findScriptsWithWindowsLineEnds(const PackSource &pack, const ProductProfile &profile);
 
 } // namespace das

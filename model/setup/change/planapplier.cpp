@@ -5,6 +5,7 @@
 #include "base/pack/home.h"
 #include "base/pack/jardownloads.h"
 #include "base/pack/packfiles.h"
+#include "base/pack/packinspection.h"
 #include "base/plan/databases.h"
 #include "base/profile/startline.h"
 #include "base/support/fileio.h"
@@ -45,6 +46,19 @@ QString missingFileNote(const FileEdits &file, bool startCommandReplacesFile)
                                   (op.secret ? kMaskedPassword : op.value));
     return Text::tr("%1 is missing from the product pack; set on the node: %2")
         .arg(file.path, settingAssignments.join(u", "_s));
+}
+
+/// Returns why the server of `nodeId` could not start from `pack`, or an empty string if its
+/// scripts have the right line ends.
+QString describeWindowsLineEnds(const ProductProfile &profile, const PackSource &pack,
+                                const QString &nodeId)
+{
+    const QStringList paths = findScriptsWithWindowsLineEnds(pack, profile);
+    if (paths.isEmpty())
+        return {};
+    return Text::tr("%1 could not start, because %2 has the line ends of Windows. Convert the file "
+                    "with dos2unix, or copy it from the original pack")
+        .arg(nodeId, pack.describe(paths.first()));
 }
 
 /// Returns true if `jarPath` is a JDBC driver that DAS Setup has downloaded, and the node already
@@ -356,6 +370,8 @@ Result<ChangeSet> PlanApplier::applyEdits(const NodePlan &node)
         changes.refusalReason = describeVaultedPasswords(node.id, refusedAliases);
     if (changes.refusalReason.isEmpty())
         changes.refusalReason = describeOverriddenTimeZone(m_profile, m_plan, node, m_pack);
+    if (changes.refusalReason.isEmpty())
+        changes.refusalReason = describeWindowsLineEnds(m_profile, m_pack, node.id);
     if (!m_origin.isNew && !changes.files.isEmpty())
         changes.effects = compareSettings(m_profile, m_pack, withChanges(m_pack, changes.files));
     changes.notes +=

@@ -103,6 +103,17 @@ void checkUnreadableFiles(const RuleInput &input, Issues &issues)
                        manualFix(Text::tr("Correct the file, or copy it from the original pack")));
 }
 
+void checkWindowsLineEnds(const RuleInput &input, Issues &issues)
+{
+    for (const InspectedProductFiles &pack : allInspectedProductFiles(input))
+        for (const QString &path : pack.contents.scriptsWithWindowsLineEnds)
+            issues.add(pack.planKey,
+                       Text::tr("%1 has the line ends of Windows in %2").arg(pack.name, path),
+                       Text::tr("The shell cannot run that script, so the server does not start."),
+                       manualFix(Text::tr(
+                           "Convert the file with dos2unix, or copy it from the original pack")));
+}
+
 /// Says that the files of imported nodes were not checked, because they are not at hand.
 void checkUnseenImportedNodes(const RuleInput &input, Issues &issues)
 {
@@ -565,6 +576,8 @@ constexpr Rule kPackRules[] = {
     {"pack.incomplete", Severity::Error, checkIncompleteProductPack, "versions, product packs",
      RuleSubject::Files},
     {"pack.unreadable", Severity::Error, checkUnreadableFiles, "files, bytes", RuleSubject::Files},
+    {"pack.line-ends", Severity::Error, checkWindowsLineEnds, "launcher, line ends",
+     RuleSubject::Files},
     {"pack.vault", Severity::Error, checkMissingSecureVault, "vault, secure vault",
      RuleSubject::Files},
     {"pack.home", Severity::Warning, checkProductIsInstalled, "versions, product packs",

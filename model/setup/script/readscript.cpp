@@ -1,5 +1,6 @@
 #include "setup/script/readscript.h"
 
+#include "base/pack/packinspection.h"
 #include "base/pack/vaultinspection.h"
 #include "setup/change/peerfiles.h"
 #include "setup/output/nodescript.h"
@@ -15,9 +16,8 @@ namespace {
 /// Returns shell patterns for the files that DAS Setup reads or edits in an installation folder.
 QStringList patternsOfRequiredFiles(const ProductProfile &profile)
 {
-    QStringList paths =
-        QStringList{u"bin/version.txt"_s, u"bin/wso2carbon-version.txt"_s, profile.launcher} +
-        profile.traits.indexNodeIdPaths;
+    QStringList paths = QStringList{u"bin/version.txt"_s, u"bin/wso2carbon-version.txt"_s} +
+                        startScriptPaths(profile) + profile.traits.indexNodeIdPaths;
     paths.append(profile.configuration + u"/datasources/*-datasources.xml"_s);
     paths.append(userStoreFolder(profile) + u"/*.xml"_s);
     paths += {vaultFilePath(profile), kRecordPath, kStoredPlanPath, kOriginalsFolder, kHistoryPath};

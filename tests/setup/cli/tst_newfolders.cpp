@@ -166,6 +166,31 @@ private slots:
         QVERIFY(!readFile(path(u"node1/das-setup-state/installation-id"_s))->contains("pack"));
     }
 
+    void start_script_with_the_line_ends_of_windows_is_refused_data()
+    {
+        QTest::addColumn<QString>("script");
+        QTest::newRow("launcher") << u"bin/wso2server.sh"_s;
+        QTest::newRow("Spark's variables") << u"bin/load-spark-env-vars.sh"_s;
+    }
+
+    void start_script_with_the_line_ends_of_windows_is_refused()
+    {
+        QFETCH(const QString, script);
+        QByteArray bytes =
+            bytesOrEmpty(test::StandInPack(m_pair->plan.product), u"bin/wso2server.sh"_s);
+        createFile(u"pack/"_s + script, bytes.replace("\n", "\r\n"));
+        VERIFY_RESULT(m_pair->run(u"check"_s), ExitIssuesFound, u"pack.line-ends"_s);
+        for (const test::CliRun &run :
+             {m_pair->deploy(), m_pair->run(u"bundle"_s, {u"--out"_s, m_pair->path(u"out"_s)})})
+            QVERIFY2(run.exitCode != ExitDone &&
+                         QByteArray(run.out + run.err)
+                             .simplified()
+                             .contains(script.toUtf8() + " has the line ends"),
+                     QByteArray(run.out + run.err).constData());
+        QVERIFY(!QFileInfo::exists(m_pair->path(u"node1"_s)));
+        QVERIFY(!QFileInfo::exists(m_pair->path(u"out/node1.zip"_s)));
+    }
+
     void used_pack_is_not_copied_data()
     {
         QTest::addColumn<QString>("file");

@@ -291,6 +291,10 @@ QList<Trace> tracesOfEarlierUse()
            [](ClusterPlan &, PackInspectionResults &packs) {
                packs.source->keystore.inspection = {.isPkcs12 = true};
            });
+    addRow("launcher from Windows", {u"error pack.line-ends source"_s}, u"bin/wso2server.sh"_s,
+           [](ClusterPlan &, PackInspectionResults &packs) {
+               packs.source->scriptsWithWindowsLineEnds = QStringList{u"bin/wso2server.sh"_s};
+           });
     addRow("broken file", {u"error pack.unreadable source"_s}, u"cannot be read"_s,
            [](ClusterPlan &, PackInspectionResults &packs) {
                packs.source->unreadableFiles = {{u"is cut off"_s, u"registry.xml"_s}};
