@@ -153,6 +153,16 @@ def read_lines(path):
         return file.read().split("\n")
 
 
+def read_mysql_script(path):
+    """Returns the comments of a script for MySQL, its string literals without their escapes, and the text between them."""
+    texts = []
+    for line in read_lines(path):
+        parts = [line] if line.startswith("-- ") else re.split(r"'((?:[^'\\]|''|\\.)*)'", line)
+        parts[1::2] = [re.sub(r"'(')|\\(.)", lambda match: match[match.lastindex], literal) for literal in parts[1::2]]
+        texts += parts
+    return texts
+
+
 def read_lines_without_hashes(path):
     return [re.sub("[0-9a-f]{64}", "", line) for line in read_lines(path)]
 
@@ -178,7 +188,7 @@ READERS = ((".xml", read_xml), (".svg", read_svg), (".conf", read_properties), (
            ("node.sh", read_lines), ("node.txt", read_record), ("stored-plan.json", read_json), (".sh", read_commands), (".html", read_html),
            ("START-HERE.txt", read_commands_of_instructions), ("UPDATE.txt", read_commands_of_instructions),
            ("SHA256SUMS", read_lines_without_hashes), ("changes.txt", read_lines_without_hashes),
-           (".md", read_code_of_markdown), (".diff", read_diff),
+           (".md", read_code_of_markdown), (".diff", read_diff), (".sql", read_mysql_script),
            (".dasplan", read_json), (".service", read_unit), ("", read_lines))
 
 

@@ -97,19 +97,21 @@ void runDatabases(CommandContext &context)
 
 Command databasesCommand()
 {
-    return {u"databases"_s,
-            Text::tr("Prints the SQL that creates the databases, or creates them"),
-            {},
-            {u"das-setup databases orders.dasplan > databases.sql"_s,
-             u"das-setup databases orders.dasplan --create --tables"_s},
-            {planOption(),
-             secretsOption(),
-             {u"--create"_s, OptionKind::Flag,
-              Text::tr("Creates what is missing on the server. For Oracle and SQL Server, it "
-                       "prints the SQL instead")},
-             {u"--tables"_s, OptionKind::Flag, Text::tr("With --create: also creates the tables")},
-             timeoutOption()},
-            runDatabases};
+    return {
+        u"databases"_s,
+        Text::tr(
+            "Prints the SQL that creates the databases and their user, or creates the databases"),
+        {},
+        {u"das-setup databases orders.dasplan > databases.sql"_s,
+         u"das-setup databases orders.dasplan --create --tables"_s},
+        {planOption(),
+         secretsOption(),
+         {u"--create"_s, OptionKind::Flag,
+          Text::tr("Creates what is missing on the server. For Oracle and SQL Server, it "
+                   "prints the SQL instead")},
+         {u"--tables"_s, OptionKind::Flag, Text::tr("With --create: also creates the tables")},
+         timeoutOption()},
+        runDatabases};
 }
 
 } // namespace das

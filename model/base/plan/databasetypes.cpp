@@ -2,6 +2,7 @@
 
 #include "base/plan/clusterplan.h"
 #include "base/plan/databaseurls.h"
+#include "base/support/oneline.h"
 #include "base/support/shellquote.h"
 
 #include <QRegularExpression>
@@ -87,6 +88,92 @@ QString quotedSqlString(const QString &text)
     return u'\'' + QString(text).replace(u'\'', u"''"_s) + u'\'';
 }
 
+/// Returns `text` as a string literal of MySQL, in which a backslash escapes too.
+QString quotedMySqlString(const QString &text)
+{
+    return quotedSqlString(QString(text).replace(u'\\', u"\\\\"_s));
+}
+
+/// MySQL has no IF outside of stored programs, so the statements are prepared from strings.
+QString mySqlUserCreationSql(const DatabaseConnection &connection, const QString &user,
+                             const QStringList &databases)
+{
+    const QString currentUser = u"SUBSTRING_INDEX(CURRENT_USER(), '@', 1)"_s;
+    QString isSkipped = currentUser + u" = "_s + quotedMySqlString(user);
+    if (user != connection.user)
+        isSkipped +=
+            u" OR (%1 = %2\n    AND NOT EXISTS (SELECT 1 FROM information_schema.USER_PRIVILEGES "
+            "WHERE PRIVILEGE_TYPE = 'CREATE USER'))"_s.arg(currentUser,
+                                                           quotedMySqlString(connection.user));
+    const QString execute = u"PREPARE statement FROM @sql; EXECUTE statement;\n"_s;
+    QString sql =
+        u"-- The user %1. If it does not exist, replace NULL with its password in single quotes.\n"
+        "-- The host % admits it from everywhere. Another one must cover all nodes.\n"
+        "SET @user = %2, @host = '%', @password = NULL;\n"
+        "SET @account = CONCAT(QUOTE(@user), '@', QUOTE(@host));\n"
+        "SET @is_skipped = %3;\n"
+        "SET @exists = EXISTS (SELECT 1 FROM information_schema.USER_PRIVILEGES\n"
+        "    WHERE CAST(GRANTEE AS BINARY) = CAST(CONCAT('''', @user, '''@''', @host, '''') AS "
+        "BINARY));\n"
+        "SET @sql = CASE WHEN @is_skipped OR @exists THEN 'DO 0'\n"
+        "    WHEN @password <> '' THEN CONCAT('CREATE USER ', @account, ' IDENTIFIED BY ', "
+        "QUOTE(@password))\n"
+        "    ELSE CONCAT('Enter the password of ', @account, ' in this script') END;\n"
+        "%4"
+        "SET @may_grant = NOT @is_skipped AND (@exists OR @password <> '');\n"_s.arg(
+            oneLine(user), quotedMySqlString(user), isSkipped, execute);
+    for (const QString &database : databases) {
+        const QString grant =
+            u"GRANT ALL PRIVILEGES ON %1.* TO "_s.arg(quotedIdentifier(*connection.type, database));
+        sql += u"SET @sql = IF(@may_grant, CONCAT(%1, @account), 'DO 0');\n"_s.arg(
+                   quotedMySqlString(grant)) +
+               execute;
+    }
+    return sql;
+}
+
+/// The user needs no privileges, because it owns its databases. An administrator who is no
+/// superuser must be its member to make it the owner (facts: databases, postgresql).
+QString postgreSqlUserCreationSql(const DatabaseConnection &connection, const QString &user,
+                                  const QStringList & /*databases*/)
+{
+    return u"-- The user %1. If it does not exist, replace <password> with its password in single "
+           u"quotes.\n"
+           "SELECT NOT EXISTS (SELECT FROM pg_roles WHERE rolname = %2) AS is_missing \\gset\n"
+           "\\if :is_missing\n"
+           "CREATE ROLE %3 LOGIN PASSWORD <password>;\n"
+           "\\endif\n"
+           "-- An administrator who is no superuser becomes a member of the user, to make it the "
+           "owner.\n"
+           "SELECT rolcreaterole AND NOT (pg_has_role(%2, 'USAGE') AND pg_has_role(%2,\n"
+           "    CASE WHEN current_setting('server_version_num')::int >= 160000 THEN 'SET' ELSE "
+           "'MEMBER' END))\n"
+           "    AS lacks_membership FROM pg_roles WHERE rolname = current_user \\gset\n"
+           "\\if :lacks_membership\n"
+           "GRANT %3 TO CURRENT_USER;\n"
+           "\\endif\n"_s.arg(oneLine(user), quotedSqlString(user),
+                             quotedIdentifier(*connection.type, user));
+}
+
+/// The login gets its privileges in sqlServerCreationSql().
+QString sqlServerUserCreationSql(const DatabaseConnection &connection, const QString &user,
+                                 const QStringList & /*databases*/)
+{
+    const QString statement =
+        u"CREATE LOGIN %1 WITH PASSWORD = "_s.arg(quotedIdentifier(*connection.type, user));
+    return u"-- The login %1. If it does not exist, replace NULL with its password, as "
+           u"N'password'.\n"
+           "DECLARE @password nvarchar(128) = NULL;\n"
+           "IF SUSER_ID(N%2) IS NULL\n"
+           "BEGIN\n"
+           "    IF ISNULL(@password, N'') = N''\n"
+           "        THROW 50000, 'Enter the password of the login in this script', 1;\n"
+           "    DECLARE @sql nvarchar(max) = N%3 + N'N' + QUOTENAME(@password, CHAR(39));\n"
+           "    EXEC (@sql);\n"
+           "END\n"
+           "GO\n"_s.arg(oneLine(user), quotedSqlString(user), quotedSqlString(statement));
+}
+
 /// Returns the psql statements that create a PostgreSQL database in UTF8. If the server's default
 /// is another encoding, its locale may not allow UTF8, so the database then gets the locale C.
 QString postgreSqlCreationSql(const DatabaseConnection &connection, const QString &database,
@@ -150,66 +237,69 @@ constexpr StrictModeWorkaround kMySqlStrictModeWorkaround{
 // - allowPublicKeyRetrieval=true: signing in to MySQL 8 requires the server's public key.
 // - characterEncoding=UTF-8: user names may contain non-Latin letters.
 constexpr std::array kDatabaseTypes{
-    DatabaseType{"mysql"_L1,
-                 "MySQL"_L1,
-                 3306,
-                 "jdbc:mysql:"_L1,
-                 "mysql"_L1,
-                 "max_connections"_L1,
-                 "MySQL Connector/J"_L1,
-                 "(com[.])?mysql([.]jdbc|[.]cj|[-_]connector([-_]java|[-_]j)?([-_]commercial)?)?"
-                 "|mariadb([-_]java[-_]client)?"_L1,
-                 {"mysql-connector-java-5.1.49.jar"_L1, "mysql:mysql-connector-java:5.1.49"_L1,
-                  "5bba9ff50e5e637a0996a730619dee19ccae274883a4d28c890d945252bb0e12"_L1,
-                  "https://downloads.mysql.com/archives/c-j/"_L1},
-                 {"com.mysql.jdbc.Driver"_L1, "com.mysql.cj.jdbc.Driver"_L1},
-                 "useSSL=false&allowPublicKeyRetrieval=true&characterEncoding=UTF-8"_L1,
-                 "SELECT 1"_L1,
-                 {u'`', u'`'},
-                 false,
-                 &kMySqlStrictModeWorkaround,
-                 "MYSQL_PWD"_L1,
-                 "-- Existing databases are not changed.\n"
-                 "-- The user {user} needs all privileges on each of them.\n"
-                 "-- The tables need these character sets.\n"_L1,
-                 buildMySqlStyleUrl,
-                 readMySqlStyleUrl,
-                 mySqlClientCommand,
-                 mySqlCreationSql,
-                 false,
-                 {},
-                 "failOverReadOnly=false&connectTimeout=3000"_L1},
+    DatabaseType{
+        "mysql"_L1,
+        "MySQL"_L1,
+        3306,
+        "jdbc:mysql:"_L1,
+        "mysql"_L1,
+        "max_connections"_L1,
+        "MySQL Connector/J"_L1,
+        "(com[.])?mysql([.]jdbc|[.]cj|[-_]connector([-_]java|[-_]j)?([-_]commercial)?)?"
+        "|mariadb([-_]java[-_]client)?"_L1,
+        {"mysql-connector-java-5.1.49.jar"_L1, "mysql:mysql-connector-java:5.1.49"_L1,
+         "5bba9ff50e5e637a0996a730619dee19ccae274883a4d28c890d945252bb0e12"_L1,
+         "https://downloads.mysql.com/archives/c-j/"_L1},
+        {"com.mysql.jdbc.Driver"_L1, "com.mysql.cj.jdbc.Driver"_L1},
+        "useSSL=false&allowPublicKeyRetrieval=true&characterEncoding=UTF-8"_L1,
+        "SELECT 1"_L1,
+        {u'`', u'`'},
+        false,
+        &kMySqlStrictModeWorkaround,
+        "MYSQL_PWD"_L1,
+        "-- Run this as an administrator. Existing users keep their passwords, and existing\n"
+        "-- databases are not changed. The tables need these character sets.\n"_L1,
+        buildMySqlStyleUrl,
+        readMySqlStyleUrl,
+        mySqlClientCommand,
+        mySqlCreationSql,
+        mySqlUserCreationSql,
+        false,
+        {},
+        "failOverReadOnly=false&connectTimeout=3000"_L1},
     // PostgreSQL's connection test query ends with COMMIT, so that idle connections in the pool do
     // not keep a transaction open.
-    DatabaseType{
-        "postgresql"_L1,
-        "PostgreSQL"_L1,
-        5432,
-        "jdbc:postgresql:"_L1,
-        "postgresql"_L1,
-        "max_connections"_L1,
-        "PostgreSQL JDBC"_L1,
-        "(org[.])?postgresql([-_.]jdbc[0-9]?)?"_L1,
-        {"postgresql-42.2.29.jar"_L1, "org.postgresql:postgresql:42.2.29"_L1,
-         "4c5d4528527354b2e594f458f0807e710f4d5683491179d2580f3d5ae5e7477c"_L1,
-         "https://jdbc.postgresql.org/download/"_L1},
-        {"org.postgresql.Driver"_L1, "org.postgresql.Driver"_L1},
-        ""_L1,
-        "SELECT 1; COMMIT"_L1,
-        {u'"', u'"'},
-        false,
-        nullptr,
-        "PGPASSWORD"_L1,
-        "-- Existing databases are not changed.\n"
-        "-- First create the user {user}, who becomes the owner.\n"
-        "-- Requires PostgreSQL 9.5 or later; DAS 3.0.x also supports earlier versions.\n"_L1,
-        buildMySqlStyleUrl,
-        readPostgreSqlUrl,
-        postgreSqlClientCommand,
-        postgreSqlCreationSql,
-        true,
-        {},
-        "targetServerType=master&connectTimeout=3"_L1},
+    DatabaseType{"postgresql"_L1,
+                 "PostgreSQL"_L1,
+                 5432,
+                 "jdbc:postgresql:"_L1,
+                 "postgresql"_L1,
+                 "max_connections"_L1,
+                 "PostgreSQL JDBC"_L1,
+                 "(org[.])?postgresql([-_.]jdbc[0-9]?)?"_L1,
+                 {"postgresql-42.2.29.jar"_L1, "org.postgresql:postgresql:42.2.29"_L1,
+                  "4c5d4528527354b2e594f458f0807e710f4d5683491179d2580f3d5ae5e7477c"_L1,
+                  "https://jdbc.postgresql.org/download/"_L1},
+                 {"org.postgresql.Driver"_L1, "org.postgresql.Driver"_L1},
+                 ""_L1,
+                 "SELECT 1; COMMIT"_L1,
+                 {u'"', u'"'},
+                 false,
+                 nullptr,
+                 "PGPASSWORD"_L1,
+                 "-- Run this as an administrator, with psql 10 or later. Existing users keep "
+                 "their passwords,\n"
+                 "-- and existing databases are not changed.\n"
+                 "-- Requires PostgreSQL 9.5 or later; DAS 3.0.x also supports earlier versions.\n"
+                 "\\set ON_ERROR_STOP on\n"_L1,
+                 buildMySqlStyleUrl,
+                 readPostgreSqlUrl,
+                 postgreSqlClientCommand,
+                 postgreSqlCreationSql,
+                 postgreSqlUserCreationSql,
+                 true,
+                 {},
+                 "targetServerType=master&connectTimeout=3"_L1},
     DatabaseType{"oracle"_L1,
                  "Oracle"_L1,
                  1521,
@@ -228,41 +318,44 @@ constexpr std::array kDatabaseTypes{
                  true,
                  nullptr,
                  ""_L1,
-                 "-- One user (schema) for each purpose. SQL*Plus asks for the passwords.\n"_L1,
+                 "-- One user (schema) for each purpose. SQL*Plus asks for the passwords.\n"
+                 "-- It would print them with each statement, unless VERIFY is off.\n"
+                 "SET VERIFY OFF\n"_L1,
                  buildOracleUrl,
                  readOracleUrl,
                  oracleClientCommand,
                  oracleCreationSql,
+                 nullptr,
                  false,
                  "ADDRESS_LIST"_L1},
-    DatabaseType{"sqlserver"_L1,
-                 "SQL Server"_L1,
-                 1433,
-                 "jdbc:sqlserver:"_L1,
-                 "mssql"_L1,
-                 "user connections"_L1,
-                 "Microsoft JDBC"_L1,
-                 "mssql([-_]jdbc)?|sqljdbc[0-9]*"_L1,
-                 {"mssql-jdbc-12.10.1.jre8.jar"_L1,
-                  "com.microsoft.sqlserver:mssql-jdbc:12.10.1.jre8"_L1,
-                  "30206239623abc8a1df7f3616391cf67371eb58dfc82c0dd40f48655085dc81a"_L1,
-                  "https://github.com/microsoft/mssql-jdbc/releases"_L1},
-                 {"com.microsoft.sqlserver.jdbc.SQLServerDriver"_L1,
-                  "com.microsoft.sqlserver.jdbc.SQLServerDriver"_L1},
-                 "SendStringParametersAsUnicode=false;encrypt=false"_L1,
-                 "SELECT 1"_L1,
-                 {u'[', u']'},
-                 false,
-                 nullptr,
-                 "SQLCMDPASSWORD"_L1,
-                 "-- Existing databases are not changed.\n"
-                 "-- First create the login {user}.\n"_L1,
-                 buildSqlServerUrl,
-                 readSqlServerUrl,
-                 sqlServerClientCommand,
-                 sqlServerCreationSql,
-                 false,
-                 "failoverPartner"_L1},
+    DatabaseType{
+        "sqlserver"_L1,
+        "SQL Server"_L1,
+        1433,
+        "jdbc:sqlserver:"_L1,
+        "mssql"_L1,
+        "user connections"_L1,
+        "Microsoft JDBC"_L1,
+        "mssql([-_]jdbc)?|sqljdbc[0-9]*"_L1,
+        {"mssql-jdbc-12.10.1.jre8.jar"_L1, "com.microsoft.sqlserver:mssql-jdbc:12.10.1.jre8"_L1,
+         "30206239623abc8a1df7f3616391cf67371eb58dfc82c0dd40f48655085dc81a"_L1,
+         "https://github.com/microsoft/mssql-jdbc/releases"_L1},
+        {"com.microsoft.sqlserver.jdbc.SQLServerDriver"_L1,
+         "com.microsoft.sqlserver.jdbc.SQLServerDriver"_L1},
+        "SendStringParametersAsUnicode=false;encrypt=false"_L1,
+        "SELECT 1"_L1,
+        {u'[', u']'},
+        false,
+        nullptr,
+        "SQLCMDPASSWORD"_L1,
+        "-- Run this as an administrator, with sqlcmd -b. Existing logins keep their passwords.\n"_L1,
+        buildSqlServerUrl,
+        readSqlServerUrl,
+        sqlServerClientCommand,
+        sqlServerCreationSql,
+        sqlServerUserCreationSql,
+        false,
+        "failoverPartner"_L1},
 };
 
 } // namespace

@@ -10,6 +10,7 @@
 #include <QLatin1StringView>
 #include <QList>
 #include <QString>
+#include <QStringList>
 
 #include <array>
 #include <optional>
@@ -128,9 +129,8 @@ struct DatabaseType {
     /// The environment variable from which the server's command-line client reads the password.
     /// Empty if the client always prompts for the password.
     QLatin1StringView passwordEnvironmentVariable;
-    /// The comment that precedes the database creation statements in a generated SQL script. The
-    /// placeholder {user} is replaced with the database user of the nodes.
-    QLatin1StringView creationSqlComment;
+    /// The comments and the client's settings with which a generated SQL script begins.
+    QLatin1StringView creationSqlPreamble;
     /// Builds the JDBC URL of `database` from the host, port and URL parameters of `connection`.
     QString (*buildUrl)(const DatabaseConnection &connection, const QString &database);
     /// Parses a JDBC URL of this server type. Returns std::nullopt if its form is not supported.
@@ -144,6 +144,12 @@ struct DatabaseType {
     /// value "utf8" takes effect only on server versions that allow long index keys.
     QString (*creationSql)(const DatabaseConnection &connection, const QString &database,
                            const QString &characterSet);
+    /// Returns the SQL statements that create a missing `user`, who will use `databases`. They fail
+    /// unless the administrator has entered a password in them. They do nothing if the user of
+    /// `connection` runs them without an administrator's privileges. Null if creationSql() creates
+    /// the user.
+    QString (*userCreationSql)(const DatabaseConnection &connection, const QString &user,
+                               const QStringList &databases);
     /// True if a user name in the JDBC URL overrides the user name that is configured in the
     /// datasource (facts: databases, sign-in).
     bool doesUserInUrlTakePrecedence = false;

@@ -73,22 +73,36 @@ DatabaseConnection connectionWithSchema(DatabaseConnection connection, const QSt
     return connection;
 }
 
-/// Returns the SQL that creates the databases of a plan that has only one connection.
+/// Returns the SQL that creates the users of a plan that has only one connection.
+QString creationSqlForUsers(const ClusterPlan &plan)
+{
+    const DatabaseConnection &connection = plan.connection();
+    if (connection.type->userCreationSql == nullptr)
+        return {};
+    QMap<QString, QStringList> databasesByUser;
+    for (const PlannedDatabase &database : plannedDatabases(plan)) {
+        if (!database.user.isEmpty())
+            databasesByUser[database.user].append(database.name);
+    }
+    QString sql;
+    for (const auto &[user, databases] : databasesByUser.asKeyValueRange())
+        sql += u'\n' + connection.type->userCreationSql(connection, user, databases);
+    return sql;
+}
+
+/// Returns the SQL that creates the users and the databases of a plan that has only one connection.
 QString creationSqlForServer(const ProductProfile &profile, const ClusterPlan &plan)
 {
     const DatabaseConnection &connection = plan.connection();
     QString sql =
         u"-- Databases of %1 for %2 on %3.\n"_s.arg(oneLine(profile.title), connection.type->title,
                                                     oneLine(serverAddressText(connection))) +
-        QString(connection.type->creationSqlComment).replace(u"{user}"_s, oneLine(connection.user));
+        connection.type->creationSqlPreamble + creationSqlForUsers(plan);
     for (const PlannedDatabase &database : plannedDatabases(plan)) {
         sql += u"\n-- "_s + oneLine(database.purpose);
         for (const TableCreationMethod tables : database.tableKinds)
             sql += u"; "_s + sqlCommentOnTableCreation(*connection.type, profile, tables);
         sql += u'\n';
-        if (!connection.type->usesUserSchemasAsDatabases && database.user != connection.user)
-            sql += u"-- The user %1 needs all privileges on it, not %2.\n"_s.arg(
-                oneLine(database.user), oneLine(connection.user));
         DatabaseConnection owner = connectionWithSchema(connection, database.schema);
         if (!connection.type->usesUserSchemasAsDatabases)
             owner.user = database.user;

@@ -54,8 +54,8 @@ int databaseCountPerNode(const ClusterPlan &plan);
 /// Returns the number of connection pools that each node opens to the plan's databases.
 int connectionPoolCount(const ProductProfile *profile, const ClusterPlan &plan);
 
-/// Returns the SQL that creates the databases. A comment on each one says how its tables are
-/// created.
+/// Returns the SQL that creates the database users, their privileges and the databases. It contains
+/// no password. A comment on each database says how its tables are created.
 QString createDatabasesSql(const ProductProfile &profile, const ClusterPlan &plan);
 
 /// Returns the name of the exported SQL file that creates the databases of `connection`.

@@ -339,9 +339,8 @@ private slots:
         const QString sql = createDatabasesSql(profile(), plan);
         QVERIFY(sql.contains(
             u"CREATE DATABASE IF NOT EXISTS `a``; DROP DATABASE x; -- ` CHARACTER SET latin1;"_s));
-        for (const QString &line : sql.split(u'\n', Qt::SkipEmptyParts))
-            QVERIFY2(line.startsWith(u"-- "_s) || line.startsWith(u"CREATE DATABASE"_s),
-                     qPrintable(line));
+        QVERIFY(sql.contains(u"'GRANT ALL PRIVILEGES ON `a``; DROP DATABASE x; -- `.* TO '"_s));
+        QVERIFY(!sql.contains(u"\nDROP"_s));
     }
 };
 

@@ -230,6 +230,8 @@ private slots:
                             u"-d userdb -v ON_ERROR_STOP=1 -f -"_s);
         verifySqlAndCommand("oracle", u"CREATE USER userdb IDENTIFIED BY"_s,
                             u"@dbscripts/oracle.sql"_s);
+        verifySqlAndCommand("sqlserver", u"N'CREATE LOGIN [wso2] WITH PASSWORD = '"_s,
+                            u"sqlcmd -b"_s);
         verifySqlAndCommand("sqlserver", u"CREATE DATABASE [userdb] COLLATE"_s,
                             u"-i dbscripts/mssql.sql"_s);
     }
@@ -300,8 +302,7 @@ private slots:
         ClusterPlan plan = planWithDatabaseType(u"postgresql"_s);
         plan.databases.users.user = u"people"_s;
         const QString sql = createDatabasesSql(*profileById(u"wso2das-3.1.0"_s), plan);
-        QVERIFY2(sql.contains(u"-- The user people needs all privileges on it, not wso2.\n"_s),
-                 qPrintable(sql));
+        QVERIFY2(sql.contains(u"CREATE ROLE \"people\" LOGIN"_s), qPrintable(sql));
         QVERIFY(sql.contains(u"'CREATE DATABASE \"userdb\" OWNER \"people\"'"_s));
         QVERIFY(sql.contains(u"'CREATE DATABASE \"regdb\" OWNER \"wso2\"'"_s));
     }

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace das::tst_databasesscript {
 
-/// Runs the generated script databases.sh against real database servers.
+/// Runs the generated SQL and the script databases.sh against real database servers.
 class TestDatabasesScript : public QObject {
     Q_OBJECT
 
@@ -52,7 +52,90 @@ class TestDatabasesScript : public QObject {
         QCOMPARE(output.count("Password for"), 1);
     }
 
+    /// Pipes `sql` into the database client of `plan`, signed in as `user`. Returns what the client
+    /// has printed if it fails, and otherwise an empty array.
+    static QByteArray errorsOfSql(ClusterPlan plan, const QString &user, const QString &password,
+                                  const QString &sql)
+    {
+        plan.connection().user = user;
+        QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+        environment.insert(plan.connection().type->passwordEnvironmentVariable, password);
+        const QString command = createDatabasesCommand(plan, u"/dev/stdin"_s)
+                                    .remove(u"-p < /dev/stdin"_s)
+                                    .remove(u"-v ON_ERROR_STOP=1"_s);
+        QProcess client;
+        client.setProcessEnvironment(environment);
+        client.setProcessChannelMode(QProcess::MergedChannels);
+        client.start(u"sh"_s, {u"-c"_s, command});
+        client.write(sql.toUtf8());
+        client.closeWriteChannel();
+        client.waitForFinished(-1);
+        return client.exitCode() == 0 ? QByteArray() : "failed: " + client.readAll();
+    }
+
 private slots:
+    void sql_creates_mysql_users_only_with_a_password()
+    {
+        DAS_NEEDS_PROGRAM("mysql");
+        test::MariaDbServer server;
+        // In this mode, GRANT would create a missing user without a password.
+        QVERIFY2(server.start({u"--sql-mode="_s}), server.output().constData());
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.0.0"_s);
+        server.configurePlan(plan, u"dasuser"_s);
+        plan.databases.eventStore.user = u"o'events"_s;
+        const QString sql = createDatabasesSql(*profileById(plan.product), plan);
+        const QString root = QString::fromUtf8(test::MariaDbServer::kRootPassword);
+        QVERIFY(
+            errorsOfSql(plan, u"root"_s, root, sql).contains("Enter the password of 'dasuser'"));
+        QVERIFY(server.rows(u"SELECT user FROM mysql.user WHERE user = 'dasuser'"_s).isEmpty());
+
+        const QString completedSql =
+            QString(sql).replace(u"@password = NULL"_s, u"@password = 'it''s'"_s);
+        QCOMPARE(errorsOfSql(plan, u"root"_s, root, completedSql), QByteArray());
+        const QString events = plan.databases.eventStore.name;
+        QCOMPARE(errorsOfSql(plan, u"o'events"_s, u"it's"_s,
+                             u"CREATE TABLE %1.t (id INT)"_s.arg(events)),
+                 QByteArray());
+        QVERIFY(errorsOfSql(plan, u"dasuser"_s, u"it's"_s, u"USE "_s + events).contains("denied"));
+        QCOMPARE(errorsOfSql(plan, u"root"_s, root, sql), QByteArray());
+
+        plan.databases.eventStore = {.name = u"own_events"_s};
+        const QString sqlOfOneUser = createDatabasesSql(*profileById(plan.product), plan);
+        QCOMPARE(errorsOfSql(plan, u"root"_s, root, sqlOfOneUser), QByteArray());
+        runScript(plan, "it's");
+    }
+
+    void sql_works_for_the_administrator_of_a_managed_postgresql()
+    {
+        if (!test::PostgresProcess::isInstalled())
+            DAS_SKIP_MISSING_DEPENDENCY("PostgreSQL is not installed");
+        test::PostgresProcess server;
+        QVERIFY2(server.start({}), server.output().constData());
+        QVERIFY(!server.run({u"CREATE ROLE master LOGIN CREATEDB CREATEROLE PASSWORD 'm'"_s})
+                     .isEmpty());
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.0.0"_s);
+        server.configurePlan(plan, u"dasuser"_s);
+        plan.databases.users.schema = u"um"_s;
+        const QString sql = createDatabasesSql(*profileById(plan.product), plan);
+        const auto count = [&server](const QString &rows) {
+            return server.run({u"SELECT count(*) FROM "_s + rows})
+                .trimmed()
+                .split('\n')
+                .last()
+                .toInt();
+        };
+        QVERIFY(errorsOfSql(plan, u"master"_s, u"m"_s, sql).contains("<password>"));
+        QCOMPARE(count(u"pg_roles WHERE rolname = 'dasuser'"_s), 0);
+
+        QCOMPARE(errorsOfSql(plan, u"master"_s, u"m"_s,
+                             QString(sql).replace(u"<password>"_s, u"'secret'"_s)),
+                 QByteArray());
+        QCOMPARE(count(u"pg_database WHERE pg_get_userbyid(datdba) = 'dasuser'"_s),
+                 plannedDatabases(plan).size());
+        QCOMPARE(errorsOfSql(plan, u"master"_s, u"m"_s, sql), QByteArray());
+        runScript(plan, "secret");
+    }
+
     void script_creates_mysql_databases_and_tables_with_one_password()
     {
         DAS_NEEDS_PROGRAM("mysql");
