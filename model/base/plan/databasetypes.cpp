@@ -7,6 +7,8 @@
 
 #include <QRegularExpression>
 
+#include <algorithm>
+
 namespace das {
 
 namespace {
@@ -389,6 +391,15 @@ const DatabaseType *databaseTypeOfJar(const QString &name)
     for (std::size_t i = 0; i < kDatabaseTypes.size(); ++i) {
         if (name.contains(patterns[qsizetype(i)]))
             return &kDatabaseTypes[i];
+    }
+    return nullptr;
+}
+
+const DatabaseType *databaseTypeOfDriverClass(const QString &name)
+{
+    for (const DatabaseType &type : kDatabaseTypes) {
+        if (std::ranges::count(type.driverClassNames, name.trimmed()) > 0)
+            return &type;
     }
     return nullptr;
 }

@@ -171,6 +171,8 @@ bool isMySql(const DatabaseType &type);
 QString jdbcUrl(const DatabaseConnection &connection, const QString &database);
 /// Returns the server type that matches the scheme of a JDBC URL, or nullptr if none matches.
 const DatabaseType *databaseTypeOfUrl(const QString &url);
+/// Returns the server type whose driver has the Java class `name`, or nullptr if it is unknown.
+const DatabaseType *databaseTypeOfDriverClass(const QString &name);
 /// Returns an extended regular expression for the file names of the drivers for `type`, and of the
 /// OSGi bundles that a server makes from them. The caller anchors its start, and ignores the case.
 QString driverJarPattern(const DatabaseType &type);

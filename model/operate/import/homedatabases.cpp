@@ -38,6 +38,15 @@ constexpr DatasourceField kDatasourceFields[]{
     {"ownUrl"_L1, "import.database", QT_TRANSLATE_NOOP("das", "the URL"), false},
 };
 
+/// Returns the type of server that the URL of `source` names, or else that of its driver class.
+const DatabaseType &databaseTypeOfDatasource(const InstalledDatasource &source)
+{
+    const DatabaseType *type = databaseTypeOfUrl(source.url);
+    if (type == nullptr)
+        type = databaseTypeOfDriverClass(source.driver.text);
+    return type == nullptr ? defaultDatabaseType() : *type;
+}
+
 /// Splits a datasource into fields such as "host", "port" and "user".
 ///
 /// If the JDBC URL cannot be parsed, the field "url" holds it with the database name replaced by
@@ -45,8 +54,7 @@ constexpr DatasourceField kDatasourceFields[]{
 TextMap datasourceFields(const InstalledDatasource &source)
 {
     const QString url = withoutUrlPassword(source.url);
-    const DatabaseType &type =
-        databaseTypeOfUrl(url) == nullptr ? defaultDatabaseType() : *databaseTypeOfUrl(url);
+    const DatabaseType &type = databaseTypeOfDatasource(source);
     const DatabaseUrl urlComponents = readJdbcUrl(url).value_or(DatabaseUrl());
     const bool isUrlParsed = urlComponents.type != nullptr;
     const UrlTemplate urlTemplate = isUrlParsed ? UrlTemplate{{}, urlComponents.database}

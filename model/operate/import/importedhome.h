@@ -51,6 +51,8 @@ struct ImportedInstallation : Home {
     /// Returns the node's value for the setting with the ID `settingId`, such as "clustering.port".
     ConfigValue settingValue(const QString &settingId) const { return values.value(settingId); }
     QString nodePlanKey() const { return u"nodes/%1"_s.arg(nodeIndex); }
+    /// Returns true if neither clustering nor the HA mode is turned on.
+    bool runsAlone() const { return !isClustered && !isHaWorker; }
     bool hasInMemberList(const QString &member) const { return names.members.contains(member); }
     /// Detects a configuration mistake: the node defines a datasource for the shared user database,
     /// but user-mgt.xml still points to the node's local registry database. Returns the unused

@@ -88,7 +88,8 @@ PackInspectionResults addNodesToPlan(ImportState &state)
 }
 
 /// Adds the issues that validate() finds, each with the file and line that its value came from.
-/// Issues that the import has already reported in more detail are skipped.
+/// Issues that the import has already reported in more detail are skipped. An error is never hidden
+/// or weakened, because `check` and every deployment would raise it.
 void addValidationIssues(ImportState &state, const PackInspectionResults &folderInspections)
 {
     const bool mayBeCopies = std::ranges::any_of(
@@ -99,21 +100,21 @@ void addValidationIssues(ImportState &state, const PackInspectionResults &folder
         const auto isSameIssue = [&](const Issue &reportedIssue) {
             return (reportedIssue.id == "import.home.stock"_L1 && reportedIssue.where == node) ||
                    (reportedIssue.id == "import.value"_L1 && reportedIssue.where == issue.where) ||
+                   (reportedIssue.id == "import.standalone"_L1 &&
+                    issue.id == "cluster.standalone"_L1) ||
                    (reportedIssue.id == "import.member.quorum"_L1 && issue.id == "pack.quorum"_L1);
         };
         issue.place = state.fileLocationByPlanKey.value(
             issue.where, state.fileLocationByPlanKey.value(node + u"/home"_s));
         // Spark needs the same installation path on all analyzers. However, the imported folders
-        // may be local copies whose paths differ from those on the hosts. So do not report
-        // differing paths, and report a missing symbolic link only as a warning.
+        // may be local copies whose paths differ from those on the hosts. So drop the hint about
+        // differing paths, and offer another remedy for a missing symbolic link.
         if (issue.id == "spark.home.different"_L1 && mayBeCopies)
             continue;
-        if (issue.id == "spark.symbolic-link.missing"_L1 && mayBeCopies) {
-            issue.severity = Severity::Warning;
+        if (issue.id == "spark.symbolic-link.missing"_L1 && mayBeCopies)
             issue.fix = {
                 Text::tr("If these are copies, enter the installation folders in the plan. "
                          "Otherwise use a symbolic link")};
-        }
         // Skip the issue "pack.datasources", because the import has its own datasource checks. Skip
         // "pack.purging", because an imported cluster is allowed to keep its events forever. The
         // nodes that were not read are reported already.
@@ -124,12 +125,11 @@ void addValidationIssues(ImportState &state, const PackInspectionResults &folder
     }
 }
 
-/// Removes the cluster-related issues if the import consists of a single standalone server.
-void dropClusterIssuesIfStandalone(ImportState &state)
+/// Makes the plan that of a standalone server, and removes those of the import's own issues that
+/// concern only a cluster. Call it before addValidationIssues().
+void importStandaloneServer(ImportState &state)
 {
     const ImportedInstallation &home = state.homes.first();
-    if (state.plan.nodes.size() > 1 || home.isHaWorker || home.isClustered)
-        return;
     // A plan marks a standalone server by the address 127.0.0.1 (see isStandalone()).
     state.plan.nodes.first().ip = u"127.0.0.1"_s;
     state.plan.spark.masterCount = 1;
@@ -138,10 +138,8 @@ void dropClusterIssuesIfStandalone(ImportState &state)
                                      u"import.file.missing"_s,       u"import.mount.twice"_s,
                                      u"import.node.stopped"_s,       u"import.purging.all-tables"_s,
                                      u"import.purging.differs"_s,    u"import.purging.no-table"_s,
-                                     u"import.value.twice"_s,        u"node.ports.twice"_s};
-    state.issues.removeIf([](const Issue &issue) {
-        return !isPackContentRule(issue.id) && !keptIds.contains(issue.id);
-    });
+                                     u"import.value.twice"_s,        u"import.value"_s};
+    state.issues.removeIf([](const Issue &issue) { return !keptIds.contains(issue.id); });
     state.addIssue(home, home.settingValue(u"clustering.enable"_s).place,
                    {u"import.standalone"_s, Text::tr("%1 is a standalone server").arg(home.id),
                     QString(), Text::tr("To create a cluster, add a second node"), Severity::Hint});
@@ -295,10 +293,14 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
         checkNodeConfigurations(state);
         compareDeployedArtifacts(state);
         const bool hasStoredPlan = adoptStoredPlan(state);
+        const bool isSingleServer = state.plan.nodes.size() == 1 && state.homes.first().runsAlone();
+        if (isSingleServer)
+            importStandaloneServer(state);
         addValidationIssues(state, folderInspections);
-        reportPlannedChanges(state);
-        reportDifferingSettings(state);
-        dropClusterIssuesIfStandalone(state);
+        if (!isSingleServer) {
+            reportPlannedChanges(state);
+            reportDifferingSettings(state);
+        }
         if (hasStoredPlan) {
             // A node of the stored plan that was not read is no new one.
             state.issues.removeIf(

@@ -422,17 +422,6 @@ void checkMariaDbUrlOptions(const ConnectionRuleContext &context)
                     }));
 }
 
-/// Returns the server type to which the connection's driver class belongs, or
-/// nullptr if the class is unknown.
-const DatabaseType *databaseTypeForDriverClass(const ConnectionRuleContext &context)
-{
-    const QString name = context.connection.driverClass.trimmed();
-    for (const DatabaseType &type : databaseTypes())
-        if (name == type.driverClassNames.front() || name == type.driverClassNames.back())
-            return &type;
-    return nullptr;
-}
-
 void checkDriverMatchesDatabaseType(const ConnectionRuleContext &context)
 {
     const DatabaseType &databaseType = *context.connection.type;
@@ -441,7 +430,7 @@ void checkDriverMatchesDatabaseType(const ConnectionRuleContext &context)
     // nothing to check.
     if (requiredJdbcDriverType(context.input.plan, context.connection) != &databaseType)
         return;
-    if (const DatabaseType *type = databaseTypeForDriverClass(context);
+    if (const DatabaseType *type = databaseTypeOfDriverClass(context.connection.driverClass);
         type != nullptr && type != &databaseType)
         context.addIssue("driverClass"_L1,
                          Text::tr("%1 is the driver class of %2, not of %3")
@@ -452,7 +441,7 @@ void checkDriverMatchesDatabaseType(const ConnectionRuleContext &context)
 void checkUnknownDriverClass(const ConnectionRuleContext &context)
 {
     const QString name = context.connection.driverClass.trimmed();
-    if (name.isEmpty() || databaseTypeForDriverClass(context) != nullptr ||
+    if (name.isEmpty() || databaseTypeOfDriverClass(context.connection.driverClass) != nullptr ||
         requiredJdbcDriverType(context.input.plan, context.connection) != context.connection.type ||
         name.contains("mariadb"_L1, Qt::CaseInsensitive))
         return;

@@ -182,6 +182,8 @@ void checkNodeAddressIsIp(const ClusterPlan &plan, qsizetype index, Issues &issu
 
 void checkMissingNodeHostNames(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
+    if (isStandalone(plan))
+        return; // Its address in the plan is 127.0.0.1, which is no use as a host name.
     const NodePlan &node = plan.nodes[index];
     if (node.hostName.isEmpty())
         issues.add(nodePlanKey(index, "hostName"_L1),
@@ -403,7 +405,9 @@ void checkLocalDatabaseNameClash(const ClusterPlan &plan, qsizetype index, Issue
                database.url == localRegistry.url &&
                &plan.connectionForDatabase(database) == &plan.connectionForDatabase(localRegistry);
     };
-    if (name.isEmpty() || std::ranges::none_of(sharedDatabases(), sharesLocalRegistryDatabase))
+    // A standalone server has one database for its registry and its users by default.
+    if (isStandalone(plan) || name.isEmpty() ||
+        std::ranges::none_of(sharedDatabases(), sharesLocalRegistryDatabase))
         return;
     issues.add(nodePlanKey(index, "database"_L1),
                Text::tr("%1 uses the shared database %2 for its local registry")

@@ -17,6 +17,8 @@ namespace {
 const QByteArray kPassword = "Own-Passw0rd";
 const QByteArray kPasswordElement = "<Password>" + kPassword + "</Password>";
 const QString kUserManagementXml = u"user-mgt.xml"_s;
+const QString kMasterDatasources = u"datasources/master-datasources.xml"_s;
+const QString kStoreDatasources = u"datasources/analytics-datasources.xml"_s;
 const QString kBpmnXml = u"bps-analytics.xml"_s;
 
 } // namespace
@@ -64,6 +66,42 @@ private slots:
                              kPublicFileMode));
         QCOMPARE(pair.import().exitCode, int(ExitDone));
         QCOMPARE(pair.run(u"diff"_s).out, QByteArray());
+    }
+
+    void single_server_on_one_database_can_be_changed()
+    {
+        LocalPair pair;
+        for (const QString &file : {kMasterDatasources, kStoreDatasources}) {
+            pair.edit(file, u"jdbc:h2:[^<]*"_s, u"jdbc:mysql://192.0.2.10:3306/all"_s);
+            pair.edit(file, u"org.h2.Driver"_s, u"com.mysql.jdbc.Driver"_s);
+        }
+        const auto datasources = [&pair] {
+            return pair.file(kMasterDatasources) + pair.file(kStoreDatasources);
+        };
+        const QByteArray before = datasources();
+        QCOMPARE(pair.import({u"node1"_s}).exitCode, int(ExitDone));
+        pair.plan.eventStore.eventRetentionDays = 30;
+        qunsetenv(kDatabasePasswordVariable);
+        const CliRun deployment = pair.run(u"deploy"_s, {u"--local"_s, u"--yes"_s});
+        QVERIFY2(deployment.exitCode == ExitDone, (deployment.out + deployment.err).constData());
+        QVERIFY(pair.file(u"analytics/analytics-config.xml"_s).contains("<purging-enable>true<"));
+        QCOMPARE(datasources(), before);
+    }
+
+    void import_of_a_single_server_has_the_errors_of_check()
+    {
+        LocalPair pair;
+        pair.edit(kStoreDatasources, u"jdbc:h2:[^<]*"_s,
+                  u"sqlserver://db.example;databaseName=a"_s);
+        pair.edit(kStoreDatasources, u"org.h2.Driver"_s,
+                  u"com.microsoft.sqlserver.jdbc.SQLServerDriver"_s);
+        const CliRun imported = pair.import({u"node1"_s});
+        for (const CliRun &run : {imported, pair.run(u"check"_s)}) {
+            const QByteArray output = run.out + run.err;
+            QVERIFY2(run.exitCode == ExitIssuesFound && output.contains("[database.url.format]") &&
+                         !output.contains("Connector/J") && !output.contains("mysql-connector"),
+                     output.constData());
+        }
     }
 
     void bpmn_dashboards_follow_the_port_offset()

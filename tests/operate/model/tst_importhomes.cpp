@@ -632,7 +632,7 @@ private slots:
         QCOMPARE(actualIds, ids);
     }
 
-    void missing_spark_link_is_only_a_warning()
+    void missing_spark_link_is_an_error_that_mentions_copies()
     {
         ClusterPlan plan =
             test::samplePlanWithWso2GuideHomes(Pattern::MinimumHa, u"wso2ei-6.2.0"_s);
@@ -642,7 +642,7 @@ private slots:
         const auto link =
             std::ranges::find(imported->issues, u"spark.symbolic-link.missing"_s, &Issue::id);
         QVERIFY(link != imported->issues.end());
-        QVERIFY(link->severity == Severity::Warning);
+        QVERIFY(link->severity == Severity::Error);
         QVERIFY2(link->fix.label.contains(u"copies"_s), qPrintable(link->fix.label));
     }
 
