@@ -50,9 +50,11 @@ bool looksLikeReceiver(const ImportedInstallation &home)
 }
 
 /// Returns true if the names of the nodes may be read as their roles. Names that tell the nodes
-/// apart count only if their files do too.
+/// apart count only if their files do too. The name of a single server never counts.
 bool areRolesInNames(const QList<ImportedInstallation> &homes)
 {
+    if (homes.size() == 1 && homes.first().runsAlone())
+        return false;
     const auto allHaveSame = [&homes](const auto &property) {
         return std::ranges::all_of(homes, [&](const ImportedInstallation &home) {
             return property(home) == property(homes.first());

@@ -93,7 +93,8 @@ bool ImportedInstallation::isSettingUnused(const EditRule &rule) const
 const InstalledDatasource *ImportedInstallation::unusedUserDatasource() const
 {
     const InstalledDatasource *activeUserDatasource = datasourceForDatabase(u"users"_s);
-    if (activeUserDatasource == nullptr ||
+    // A single server keeps its users in its own database by default, so a name proves nothing.
+    if (runsAlone() || activeUserDatasource == nullptr ||
         activeUserDatasource != datasourceForDatabase(kLocalRegistryJsonKey))
         return nullptr;
     // Matches the names that WSO2's guides and Puppet modules give to the datasource for user

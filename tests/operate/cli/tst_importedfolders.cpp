@@ -88,6 +88,21 @@ private slots:
         QCOMPARE(datasources(), before);
     }
 
+    void names_do_not_decide_the_roles_or_the_users_of_a_single_server()
+    {
+        LocalPair pair;
+        pair.edit(kStoreDatasources, u"jdbc:h2:[^<]*"_s, u"jdbc:mysql://192.0.2.10:3306/events"_s);
+        pair.edit(kStoreDatasources, u"org.h2.Driver"_s, u"com.mysql.jdbc.Driver"_s);
+        pair.edit(kMasterDatasources, u"</datasources>"_s,
+                  u"<datasource><name>USER_AGENTS</name><definition><configuration><url>"
+                  "jdbc:mysql://192.0.2.10:3306/agents</url></configuration></definition>"
+                  "</datasource></datasources>"_s);
+        QVERIFY(QDir().rename(pair.path(u"node1"_s), pair.path(u"log-analyzer"_s)));
+        QCOMPARE(pair.import({u"log-analyzer"_s}).exitCode, int(ExitDone));
+        QCOMPARE(rolesAsList(pair.plan.nodes[0].roles), allRoles());
+        QVERIFY(!pair.plan.databases.users.isPlanned());
+    }
+
     void import_of_a_single_server_has_the_errors_of_check()
     {
         LocalPair pair;
