@@ -151,14 +151,20 @@ Result<std::unique_ptr<PackSource>> openHome(const QString &path, const QString 
     Result<std::unique_ptr<PackSource>> pack = openPack(path);
     if (pack)
         return pack;
+    if (const ProductProfile *profile = profileById(product)) {
+        if (std::unique_ptr<PackSource> part = PartialHome::open(path, *profile))
+            return part;
+        return fail(
+            Text::tr("has no configuration file of %1 in its place. Put the files below %2, "
+                     "in the same folders as on the server")
+                .arg(profile->title, profile->configuration),
+            path);
+    }
     if (product.isEmpty())
         pack.error().message +=
             u". "_s +
             Text::tr("Choose the whole installation folder. To import only some configuration "
                      "files, name the product: das-setup import --product ID");
-    else if (const ProductProfile *profile = profileById(product))
-        if (std::unique_ptr<PackSource> part = PartialHome::open(path, *profile))
-            return part;
     return pack;
 }
 

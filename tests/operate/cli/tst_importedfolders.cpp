@@ -103,6 +103,19 @@ private slots:
         QVERIFY(!pair.plan.databases.users.isPlanned());
     }
 
+    void files_without_their_folders_are_told_their_place()
+    {
+        const LocalPair pair;
+        QVERIFY(QDir().mkpath(pair.path(u"kept"_s)));
+        QVERIFY_OK(writeFile(pair.path(u"kept/analytics-datasources.xml"_s),
+                             pair.file(kStoreDatasources), kPublicFileMode));
+        const CliRun run = test::runCliCommand(
+            {u"import"_s, pair.path(u"kept"_s), u"--product"_s, pair.plan.product});
+        QVERIFY2(run.exitCode == ExitUsage &&
+                     run.err.simplified().contains("below repository/conf"),
+                 run.err.constData());
+    }
+
     void import_of_a_single_server_has_the_errors_of_check()
     {
         LocalPair pair;
