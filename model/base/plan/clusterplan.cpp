@@ -1,5 +1,7 @@
 #include "base/plan/clusterplan.h"
 
+#include "base/plan/storedplan.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -93,15 +95,19 @@ bool isStandalone(const ClusterPlan &plan)
 bool isHaWorker(const ClusterPlan &plan, const NodePlan &node)
 {
     int receiverCount = 0;
-    bool isAmongFirstTwoReceivers = false;
+    int workerCount = 0;
+    bool isWorker = false;
     for (const NodePlan &other : plan.nodes) {
         if (!other.roles.testFlag(Role::Receiver))
             continue;
-        isAmongFirstTwoReceivers = isAmongFirstTwoReceivers || other.id == node.id;
-        if (++receiverCount == 2)
-            return isAmongFirstTwoReceivers;
+        ++receiverCount;
+        if (isImportedPresenter(other))
+            continue;
+        isWorker = isWorker || other.id == node.id;
+        if (++workerCount == 2)
+            break;
     }
-    return false;
+    return isWorker && receiverCount >= 2;
 }
 
 bool isExternalSparkUrl(const QString &master)

@@ -431,6 +431,7 @@ bool isStandalone(const ClusterPlan &plan);
 
 /// Returns true if `node` is one of the first two event receivers in the plan. These two nodes form
 /// the high-availability pair that processes the events (facts: event processing, two receivers).
+/// An imported presenter is passed over; see isImportedPresenter().
 bool isHaWorker(const ClusterPlan &plan, const NodePlan &node);
 
 /// Returns true if `master`, a value of carbon.spark.master, refers to an external Spark cluster

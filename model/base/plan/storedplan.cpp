@@ -201,6 +201,17 @@ QString secondAddress(const NodePlan &node)
     return mayListenOnOtherAddress(node) ? importedValue(node, kSecondAddressKey) : QString();
 }
 
+QString presenterSetting(const NodePlan &node)
+{
+    return u"ha.presenter="_s + roleNames(node.roles).join(u'+');
+}
+
+bool isImportedPresenter(const NodePlan &node)
+{
+    return !node.importedSettings.isEmpty() &&
+           node.importedSettings.contains(presenterSetting(node));
+}
+
 QStringList withoutSettingsOfNode(QStringList settings)
 {
     settings.removeIf(

@@ -36,6 +36,12 @@ bool mayListenOnOtherAddress(const NodePlan &node);
 /// no other one than `node.ip`.
 QString secondAddress(const NodePlan &node);
 
+/// Returns the entry of NodePlan::importedSettings that marks `node` as a presenter, which is in
+/// the HA mode but never processes events (facts: event processing, modes).
+QString presenterSetting(const NodePlan &node);
+/// Returns true if `node` was a presenter when it was imported, and still has the same roles.
+bool isImportedPresenter(const NodePlan &node);
+
 /// Returns those of these `settings` that belong to the whole cluster.
 QStringList withoutSettingsOfNode(QStringList settings);
 

@@ -1,6 +1,7 @@
 #include "operate/import/importedhome.h"
 
 #include "base/plan/databases.h"
+#include "base/plan/storedplan.h"
 #include "base/support/text.h"
 
 #include <algorithm>
@@ -190,6 +191,8 @@ void checkHaMode(ImportState &state)
     QList<const ImportedInstallation *> receiversWithoutHighAvailability;
     qsizetype highAvailabilityReceiverCount = 0;
     for (const ImportedInstallation &home : std::as_const(state.homes)) {
+        if (isImportedPresenter(state.plan.nodes[home.nodeIndex]))
+            continue;
         const bool isReceiver = home.roles.testFlag(Role::Receiver);
         if (!home.isHaWorker && isReceiver)
             receiversWithoutHighAvailability.append(&home);

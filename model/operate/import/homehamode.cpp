@@ -82,7 +82,19 @@ void importHaSettings(ImportState &state)
             if (const QMap<QString, QString> own = secondAddresses(state, home); !own.isEmpty())
                 settings.append(kSecondAddressKey + u'=' + own.first());
         }
-        state.plan.nodes[home.nodeIndex].importedSettings = settings;
+        NodePlan &node = state.plan.nodes[home.nodeIndex];
+        // Without any worker, a presenter has nothing to present, and is a mistake.
+        if (home.names.isPresenter && node.roles.testFlag(Role::Receiver) &&
+            std::ranges::any_of(state.homes, &ImportedInstallation::isHaWorker)) {
+            settings.append(presenterSetting(node));
+            state.addIssue(
+                home, home.eventProcessorMode.place,
+                {u"import.ha.presenter"_s, Text::tr("%1 is a presenter in HA mode").arg(home.id),
+                 Text::tr("It never processes events, so it cannot take over from a worker. "
+                          "It stays a presenter, unless you change its roles."),
+                 Text::tr("Send no events to it"), Severity::Hint});
+        }
+        node.importedSettings = settings;
     }
 }
 

@@ -83,7 +83,7 @@ bool isNodeSpecificSetting(const QString &key)
     static const QRegularExpression pattern(
         uR"(\A/Server/(HostName|MgtHostName|Ports/Offset|DeploymentSynchronizer/AutoCommit)(#|\z))"
         uR"(|\A/axisconfig/clustering/(members|parameter\[(localMember|publicAddress))|\[subDomain\])"
-        uR"(|\A/eventProcessorConfiguration/mode\[HA\]/\w+/(hostName|port)\z)"
+        uR"(|\A/eventProcessorConfiguration/mode\[HA\]/(nodeType|\w+/(hostName|port)\z))"
         uR"(|\A/Metrics/Source\z|\A/wso2registry/remoteInstance[^/]*/(@url|cacheId)\z)"
         uR"(|\A/wso2registry/mount.*/@overwrite\z|\A/tasks-configuration/taskServerCount\z)"
         uR"(|/DASServerUrl\z)"

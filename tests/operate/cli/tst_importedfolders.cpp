@@ -116,6 +116,33 @@ private slots:
                  run.err.constData());
     }
 
+    void imported_presenter_stays_one_until_its_roles_change()
+    {
+        LocalPair pair;
+        pair.simulateManualSetup();
+        const QString name = u"event-processor.xml"_s;
+        QByteArray presenter = pair.file(name, u"node2"_s);
+        const QByteArray worker = "<worker enable=\"true\"";
+        presenter.replace(presenter.indexOf(worker), worker.size(), "<worker enable=\"false\"");
+        QVERIFY_OK(
+            writeFile(pair.path(u"node2/repository/conf/"_s + name), presenter, kPublicFileMode));
+        const CliRun imported = pair.import();
+        QVERIFY2(imported.exitCode == ExitDone && imported.err.contains("[import.ha.presenter]") &&
+                     !imported.err.contains("[import.setting.differs]"),
+                 imported.err.constData());
+        QCOMPARE(pair.run(u"diff"_s).out, QByteArray());
+
+        pair.plan.eventStore.eventRetentionDays = 30;
+        QCOMPARE(pair.run(u"deploy"_s, {u"--local"_s, u"--yes"_s}).exitCode, int(ExitDone));
+        QCOMPARE(pair.import().exitCode, int(ExitDone));
+        QCOMPARE(pair.run(u"diff"_s).out, QByteArray());
+        QCOMPARE(pair.file(name, u"node2"_s), presenter);
+
+        pair.plan.pattern = Pattern::Custom;
+        pair.plan.nodes[1].roles.setFlag(Role::Dashboard, false);
+        QVERIFY(pair.run(u"diff"_s).out.contains(worker));
+    }
+
     void import_of_a_single_server_has_the_errors_of_check()
     {
         LocalPair pair;
