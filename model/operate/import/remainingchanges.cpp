@@ -53,6 +53,22 @@ void reportFileChange(ImportState &state, const ImportedInstallation &home, cons
          Severity::Hint});
 }
 
+/// Reports `error` as `check` does if it concerns a file of the node that has no error yet. The
+/// rules report missing files, and the errors of the plan.
+void reportUneditableFile(ImportState &state, const ImportedInstallation &home, const Error &error)
+{
+    const auto isErrorForFile = [&error](const Issue &issue) {
+        return issue.place.file == error.file && issue.severity == Severity::Error;
+    };
+    if (!error.where.isEmpty() || !error.file.startsWith(home.pack->describe({})) ||
+        !home.inspection.missingFiles.isEmpty() ||
+        std::ranges::any_of(state.issues, isErrorForFile))
+        return;
+    state.addIssue(home, {error.file, 0},
+                   {u"pack.unreadable"_s, Text::tr("A file of %1 cannot be edited").arg(home.id),
+                    error.text(), Text::tr("Correct the file, or copy it from the original pack")});
+}
+
 } // namespace
 
 void reportRemainingFileChanges(ImportState &state)
@@ -69,11 +85,12 @@ void reportRemainingFileChanges(ImportState &state)
     }
     ChangeCalculator changeCalculator(input, baselines);
     for (const ImportedInstallation &home : std::as_const(state.homes)) {
-        // Ignore a node whose changes cannot be computed, because a deployment would fail too and
-        // change nothing.
-        const ChangeSet changes =
-            changeCalculator.changesFor(baselines[home.nodeIndex]).value_or(ChangeSet());
-        for (const FileChange &file : changes.files) {
+        const Result<ChangeSet> changes = changeCalculator.changesFor(baselines[home.nodeIndex]);
+        if (!changes) {
+            reportUneditableFile(state, home, changes.error());
+            continue;
+        }
+        for (const FileChange &file : changes->files) {
             if (changesMoreThanPasswords(file))
                 reportFileChange(state, home, file);
         }

@@ -143,6 +143,19 @@ private slots:
         QVERIFY(pair.run(u"diff"_s).out.contains(worker));
     }
 
+    void import_reports_a_file_that_check_cannot_edit()
+    {
+        LocalPair pair;
+        pair.simulateManualSetup();
+        pair.edit(u"analytics/spark/spark-defaults.conf"_s, u"\\z"_s,
+                  u"\ncarbon.spark.master.count 2\n"_s);
+        const CliRun imported = pair.import();
+        for (const CliRun &run : {imported, pair.run(u"check"_s)})
+            QVERIFY2(run.exitCode == ExitIssuesFound &&
+                         QByteArray(run.out + run.err).contains("[pack.unreadable]"),
+                     QByteArray(run.out + run.err).constData());
+    }
+
     void import_of_a_single_server_has_the_errors_of_check()
     {
         LocalPair pair;
