@@ -1,6 +1,7 @@
 #include "setup/output/nodeinstructions.h"
 
 #include "base/pack/applications.h"
+#include "base/pack/jardownloads.h"
 #include "base/pack/jars.h"
 #include "base/plan/databaseservers.h"
 #include "base/plan/sparklinks.h"
@@ -84,7 +85,7 @@ QStringList missingJarTexts(const ProductProfile &profile, const ClusterPlan &pl
     };
     for (const DatabaseConnection &connection : connectionsWithoutDriver(plan)) {
         if (!changes.drivers.pathByType.contains(connection.type->name))
-            add(profile.driverFolder, connection.type->recommendedDriver);
+            add(profile.driverFolder, driverToDownload(connection));
     }
     // DAS Setup does not know the jar for a kind of server that it does not support.
     for (const DatabaseConnection &connection : plan.connections) {
