@@ -18,11 +18,11 @@ das_add_model_library(change
     changecalculator.cpp
     driverchanges.cpp
     fileeditor.cpp
-    guardedsettings.cpp
     keystorechanges.cpp
     knownfiles.cpp
     leftbehind.cpp
     nodefiles.cpp
+    nodesettings.cpp
     ownfiles.cpp
     password.cpp
     peerfiles.cpp
@@ -30,11 +30,12 @@ das_add_model_library(change
     recordedfiles.cpp
     secretchoice.cpp
     settingeffects.cpp
+    settingrisks.cpp
     timezonesettings.cpp
     vaultnotes.cpp
     withdrawal.cpp
 )
-target_link_libraries(das_change PUBLIC das_support das_plan das_document das_profile das_pack das_keys das_records)
+target_link_libraries(das_change PUBLIC das_support das_plan das_document das_profile das_pack das_keys das_records PRIVATE Qt6::Network)
 
 das_add_model_library(rules
     clusterrules.cpp

@@ -46,7 +46,7 @@ Usage: sh node.sh COMMAND [OPTION...]
   status     Shows the installed bundle, whether the server runs, and whether it must restart.
 
   --accept NAME       With install, undo or start: overrides the refusal that ends with [NAME], if it offers that.
-  --check             With install or undo: lists the changes without making them.
+  --check             With install or undo: lists the settings and files that would change, and changes nothing.
   --home FOLDER       The installation folder, if it is not around this script or where the bundle expects it.
   --java-home FOLDER  With check or start: the JDK, in place of the one in the bundle and of JAVA_HOME.
   --no-host-check     With install or undo: does not check the host.
@@ -219,12 +219,12 @@ run_install() {
         refuse damaged "A file in $bundle is missing or differs from the bundle's. Unzip the bundle into a new folder."
     fi
     object_to_wrong_bundle
-    object_to_lasting_changes "$record" "$bundle/$record"
     each "$bundle/$record" driver decide_on_driver
     find_changes "$(print_targets_of_bundle "$bundle/$record" "$bundle/$checksums" | sort -s -k 5)"
     find_server
     find_newest_backup
     if [ -n "$changes" ]; then
+        review_settings "$record" "$bundle/$record"
         backup_number=$((${newest%%-*} + 1))
         apply_changes "$backup_number-$bundle_id" - ''
     fi
@@ -239,19 +239,28 @@ restore_newest_backup() {
     if [ ! -s "$backup/changes.txt" ]; then
         refuse damaged "$outcome $home/$backup is damaged. Install an earlier bundle."
     fi
-    if [ -f "$backup/$record" ]; then
-        object_to_lasting_changes "$backup/$record" "$record"
-    elif is_first_installation; then
-        object_to_removal
-    fi
     find_changes "$(print_targets_of_backup "$backup" <"$backup/changes.txt")"
+    if [ -f "$backup/$record" ]; then
+        review_settings "$backup/$record" "$record"
+    elif is_first_installation; then
+        review_settings /dev/null "$record" removal
+        object_to_removal
+    else
+        review_settings "$record" "$record" # The bundle was installed again, over edited files.
+    fi
     get "$backup/$record" bundle
     apply_changes - "$newest" "$value"
 }
 
 restore_originals() {
-    object_to_removal
     find_changes "$(print_targets_of_originals)"
+    get "$record" follows
+    if [ -z "$value" ]; then
+        review_settings /dev/null "$record" removal # A bundle from the product pack has the values of the originals.
+    else
+        review_settings "$record" "$record" removal # No record has those values, so only the jars are named.
+    fi
+    object_to_removal
     if [ ! -d "$originals" ]; then
         say "$home/$originals was deleted, so the edited files stay as they are."
     fi

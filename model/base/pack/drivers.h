@@ -31,7 +31,7 @@ bool isSpareDriver(const QString &path);
 QString chosenDriver(const ClusterPlan &plan, const DatabaseType &type);
 
 /// Returns true if the file names show that the driver `path` is no older than `formerPath`.
-/// object_to_replaced_driver in resources/node/lib/changes.sh applies the same rule.
+/// is_no_downgrade in resources/node/lib/changes.sh applies the same rule.
 bool isNoDowngrade(const QString &formerPath, const QString &path);
 
 /// Returns the drivers for `type` that a node with `installedJars` will load after a deployment,

@@ -48,14 +48,6 @@ struct DisplayedValue {
     QString node = {}; ///< The ID of the node that has the setting, if any.
 };
 
-QString titleOfSetting(const Setting &setting)
-{
-    // A translation can add the mnemonic in parentheses.
-    static const QRegularExpression mnemonic(uR"(\(&.\)|&)"_s);
-    const char *title = setting.title != nullptr ? setting.title : setting.label;
-    return title == nullptr ? QString() : Text::tr(title).remove(mnemonic);
-}
-
 QString displayedText(const PlanValue &value)
 {
     if (value.value.typeId() == QMetaType::Bool)
@@ -79,7 +71,7 @@ QString ownerOfSetting(const ClusterPlan &plan, const QString &key)
 
 DisplayedValue displayedValue(const ClusterPlan &plan, const PlanValue &value)
 {
-    DisplayedValue displayed{value.key, titleOfSetting(*value.setting), displayedText(value)};
+    DisplayedValue displayed{value.key, settingTitle(*value.setting), displayedText(value)};
     QString owner = ownerOfSetting(plan, value.key);
     if (value.key.startsWith("hosts/"_L1)) {
         displayed.title = Text::tr("Address");
@@ -231,6 +223,14 @@ ClusterPlan withImportedSettings(ClusterPlan plan, qsizetype nodeIndex, const QS
             setValueAt(plan, planKey, value);
     }
     return plan;
+}
+
+QString settingTitle(const Setting &setting)
+{
+    // A translation can add the mnemonic in parentheses.
+    static const QRegularExpression mnemonic(uR"(\(&.\)|&)"_s);
+    const char *title = setting.title != nullptr ? setting.title : setting.label;
+    return title == nullptr ? QString() : Text::tr(title).remove(mnemonic);
 }
 
 QString SettingChange::text() const

@@ -8,6 +8,8 @@
 
 namespace das {
 
+struct Setting;
+
 /// Returns `plan` without unknown keys, and without the settings that refer to files on this
 /// computer, such as the product pack, the jars and the keystore.
 ClusterPlan planToStore(ClusterPlan plan);
@@ -49,6 +51,10 @@ QStringList withoutSettingsOfNode(QStringList settings);
 /// Settings that belong to a node are set on the node at `nodeIndex`. Unknown keys are ignored.
 ClusterPlan withImportedSettings(ClusterPlan plan, qsizetype nodeIndex,
                                  const QStringList &settings);
+
+/// Returns the translated name of `setting` outside its form, such as "Database host". It is empty
+/// for a setting that no review shows.
+QString settingTitle(const Setting &setting);
 
 /// A setting whose value differs between two plans.
 struct SettingChange {

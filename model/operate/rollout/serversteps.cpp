@@ -56,10 +56,11 @@ struct StepCommandVisitor {
                     Text::tr("restarts with changed files"),
                     DeploymentStep::Started,
                     RestartNeed::ThisServer};
-        return {node,
-                {u"restart"_s, u"--undo"_s, u"--to"_s, action.restoreTo},
-                Text::tr("restarts with its previous files"),
-                DeploymentStep::Restored};
+        return {.node = node,
+                .arguments = {u"restart"_s, u"--undo"_s, u"--to"_s, action.restoreTo},
+                .activity = Text::tr("restarts with its previous files"),
+                .progressAfterwards = DeploymentStep::Restored,
+                .restores = true};
     }
     StepCommand operator()(const RejoinIndexer & /*action*/) const
     {
@@ -79,9 +80,12 @@ struct StepCommandVisitor {
             arguments.append(u"--keep-folder"_s);
         if (action.handsOverIndexShards)
             arguments.append(u"--release-shards"_s);
-        return {node, arguments, Text::tr("stops, and its previous files are restored"),
-                action.keepsInstallationFolder ? DeploymentStep::Removed
-                                               : DeploymentStep::Restored};
+        return {.node = node,
+                .arguments = arguments,
+                .activity = Text::tr("stops, and its previous files are restored"),
+                .progressAfterwards = action.keepsInstallationFolder ? DeploymentStep::Removed
+                                                                     : DeploymentStep::Restored,
+                .restores = true};
     }
     StepCommand operator()(const HoldClientsUntilReceiverIsActive & /*action*/) const
     {

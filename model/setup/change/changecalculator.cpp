@@ -6,7 +6,7 @@
 #include "base/support/text.h"
 #include "setup/change/adminpassword.h"
 #include "setup/change/driverchanges.h"
-#include "setup/change/guardedsettings.h"
+#include "setup/change/nodesettings.h"
 #include "setup/change/ownfiles.h"
 #include "setup/change/peerfiles.h"
 #include "setup/change/recordedfiles.h"
@@ -193,9 +193,9 @@ Result<ChangeSet> ChangeCalculator::uncheckedChangesFor(const Baseline &baseline
         isNewNode ? changesOfNewNode(baseline, *files) : changesOfConfiguredNode(baseline, *files);
     if (!changes)
         return changes;
-    keepOneDriver(m_profile, m_input.plan,
-                  baseline.listedJars.value_or(jarPathsIn(files->current(), m_profile)),
-                  files->current(), *changes);
+    keepOneVersionOfLibraries(m_profile, m_input.plan,
+                              baseline.listedJars.value_or(jarPathsIn(files->current(), m_profile)),
+                              files->current(), *changes);
     if (baseline.isForBundle && baseline.kind != BaselineKind::Pack && !changes->isNew)
         changes->startsFromCopy = true;
     addRecord(baseline, *files, *changes);
@@ -207,13 +207,12 @@ void ChangeCalculator::addRecord(const Baseline &baseline, const NodeFiles &file
                                  ChangeSet &changes)
 {
     const bool isPack = baseline.kind == BaselineKind::Pack;
-    if (isPack && m_guardedValuesOfPack.isEmpty())
-        m_guardedValuesOfPack = readGuardedValues(m_profile, m_input.plan, files.current());
-    changes.guardedSettings =
-        findGuardedSettings(m_profile, m_input.plan, baseline.node, files.current(),
-                            isPack ? m_guardedValuesOfPack
-                                   : readGuardedValues(m_profile, m_input.plan, files.current()),
-                            files.record(), changes);
+    if (isPack && m_settingsOfPack.isEmpty())
+        m_settingsOfPack = readNodeSettings(m_profile, files.current());
+    changes.settings =
+        findNodeSettings(m_profile, m_input.plan, baseline.node, files.current(),
+                         isPack ? m_settingsOfPack : readNodeSettings(m_profile, files.current()),
+                         files.record(), changes);
     changes.bundledFiles = findBundledFiles(m_input, baseline, files, changes);
     if (!isPack)
         changes.followedDeployment = files.hasRecord() ? files.record().deployment : u"-"_s;

@@ -77,7 +77,7 @@ private:
     std::optional<QList<Member>> m_members;
     std::optional<NodeFiles> m_pack;
     std::optional<PlanApplier> m_packApplier;
-    QMap<QString, QString> m_guardedValuesOfPack;
+    QList<RecordedSetting> m_settingsOfPack;
 };
 
 /// Returns the error for a new node that cannot be deployed without the product pack.

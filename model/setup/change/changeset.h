@@ -74,8 +74,19 @@ struct SettingEffects {
     int newRetentionDays = 0;
 };
 
-/// Describes the JDBC drivers of a node after its changes.
+/// A JDBC driver or an SVN client library, of which a node must have only one version.
+struct NodeLibrary {
+    QString id;      ///< An ID without spaces that is the same for all versions.
+    QString label;   ///< The English name for the record.
+    QString pattern; ///< A regular expression for the file names of all versions, in lower case.
+    QString path;    ///< The relative path of the version that the node has after its changes.
+    /// True if the user has chosen this version, so that it replaces the others.
+    bool isChosen = false;
+};
+
+/// Describes the JDBC drivers and the SVN client libraries of a node after its changes.
 struct DriverEffects {
+    QList<NodeLibrary> libraries = {};
     /// The relative path of the node's driver for each DatabaseType::name for which it has one.
     QMap<QString, QString> pathByType = {};
     bool mayDowngrade = false; ///< True if a replaced driver may be newer than its replacement.
@@ -89,13 +100,6 @@ struct BundledFile {
     RecordedFile record;
     std::optional<PackFile> contents = {};
     std::optional<PackFile> original = {};
-};
-
-/// A value whose change node.sh must notice. change/guardedsettings.h lists them.
-struct GuardedSetting {
-    QString name;
-    QString before; ///< The value in the files from which the changes start.
-    QString after;
 };
 
 /// All file changes that configure one node. The preview and the deployment use the same bytes.
@@ -135,7 +139,8 @@ struct ChangeSet {
     /// Every file of the node's next record, including those that only earlier bundles have
     /// changed.
     QList<BundledFile> bundledFiles = {};
-    QList<GuardedSetting> guardedSettings = {};
+    /// The settings of the node's next record. See change/nodesettings.h.
+    QList<RecordedSetting> settings = {};
     /// If the changes start from the node's own files: the ID of the bundle that was installed in
     /// them, or "-" for none. Otherwise an empty string.
     QString followedDeployment = {};
@@ -147,6 +152,16 @@ struct ChangeSet {
         QStringList paths;
         for (const FileChange &file : files) {
             if (file.isDeleted())
+                paths.append(file.path);
+        }
+        return paths;
+    }
+    /// Returns the paths of the existing files that are changed or deleted.
+    QStringList replacedPaths() const
+    {
+        QStringList paths;
+        for (const FileChange &file : files) {
+            if (!file.isNew)
                 paths.append(file.path);
         }
         return paths;

@@ -1,8 +1,11 @@
 #include "setup/change/driverchanges.h"
 
 #include "base/pack/drivers.h"
+#include "base/pack/jars.h"
 #include "base/support/oneline.h"
 #include "base/support/text.h"
+
+#include <QRegularExpression>
 
 namespace das {
 
@@ -58,15 +61,17 @@ void replaceDrivers(const ProductProfile &profile, const QString &path, QStringL
 
 } // namespace
 
-void keepOneDriver(const ProductProfile &profile, const ClusterPlan &plan,
-                   const QStringList &installedJars, const PackSource &files, ChangeSet &changes)
+void keepOneVersionOfLibraries(const ProductProfile &profile, const ClusterPlan &plan,
+                               const QStringList &installedJars, const PackSource &files,
+                               ChangeSet &changes)
 {
     const QStringList newJars = addedJars(profile, changes);
     for (const DatabaseType &type : databaseTypes()) {
         const QStringList added = driversAmong(newJars, type);
         const QStringList installed = driversAmong(installedJars, type);
         QString path;
-        if (const QString chosen = chosenDriver(plan, type); !chosen.isEmpty()) {
+        const QString chosen = chosenDriver(plan, type);
+        if (!chosen.isEmpty()) {
             path = profile.driverFolder + u'/' + chosen.section(u'/', -1);
             dropAddedDrivers(changes, added, path);
             replaceDrivers(profile, path, installed, files, changes);
@@ -76,8 +81,11 @@ void keepOneDriver(const ProductProfile &profile, const ClusterPlan &plan,
                 path = loadedDrivers(plan, type, candidates).constLast();
             dropAddedDrivers(changes, added, installed.isEmpty() ? path : QString());
         }
-        if (!path.isEmpty())
-            changes.drivers.pathByType.insert(type.name, path);
+        if (path.isEmpty())
+            continue;
+        changes.drivers.pathByType.insert(type.name, path);
+        changes.drivers.libraries.append(
+            {type.name, u"JDBC driver"_s, driverJarPattern(type), path, !chosen.isEmpty()});
     }
 }
 

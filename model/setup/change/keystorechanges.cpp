@@ -149,21 +149,6 @@ bool isKeystoreEditApplicable(const EditOp &op, const QString &path, DocumentKin
     return root.value(op.location).exists && !(op.secret && root.value(secretAliasXPath).exists);
 }
 
-bool replacesOwnKey(const ChangeSet &changes, const ProductProfile &profile)
-{
-    const FileChange *keystore = changes.findFile(deployedKeystorePaths(profile).first());
-    if (keystore == nullptr)
-        return false;
-    const FileChange &file = *keystore;
-    const std::optional<ServerCertificate> before =
-        inspectKeystoreCached(file.before, {}).certificate;
-    const std::optional<ServerCertificate> after =
-        inspectKeystoreCached(file.after, {}).certificate;
-    const bool keepsKey =
-        before && after && !before->isWso2Default && after->publicKey == before->publicKey;
-    return isOwnKeystore(file.before) && !keepsKey;
-}
-
 bool isKeystoreInstalled(const ProductProfile &profile, const PackSource &pack,
                          const QByteArray &keystore)
 {

@@ -22,11 +22,6 @@ QStringList deployedKeystorePaths(const ProductProfile &profile);
 bool isKeystoreEditApplicable(const EditOp &op, const QString &path, DocumentKind kind,
                               PackFiles &files);
 
-/// Returns true if `changes` replace the keystore by one with another key, unless the replaced key
-/// is WSO2's default. A renewed certificate has the same key. A keystore that cannot be read,
-/// such as a PKCS #12 or JCEKS file, counts as having another key.
-bool replacesOwnKey(const ChangeSet &changes, const ProductProfile &profile);
-
 /// Returns true if `pack` has the keystore with the contents `keystore`.
 bool isKeystoreInstalled(const ProductProfile &profile, const PackSource &pack,
                          const QByteArray &keystore);

@@ -6,6 +6,8 @@
 #include "base/plan/sparklinks.h"
 #include "base/plan/storedplan.h"
 #include "base/profile/startline.h"
+#include "setup/change/nodesettings.h"
+#include "setup/change/settingrisks.h"
 #include "setup/output/nodebundles.h"
 #include "setup/records/noderecord.h"
 
@@ -101,7 +103,7 @@ void addHostChecks(RecordLines &lines, const NodeNeeds &needs, const NodePlan &n
     }
 }
 
-/// Lists the jars that the server needs, and the drivers that the bundle brings (facts: databases,
+/// Lists the jars that the server needs, and the ones that the bundle brings (facts: databases,
 /// one driver; subversion, client libraries).
 void addJars(RecordLines &lines, const NodeNeeds &needs, const ChangeSet &changes)
 {
@@ -115,24 +117,30 @@ void addJars(RecordLines &lines, const NodeNeeds &needs, const ChangeSet &change
     for (const DatabaseType &type : databaseTypes()) {
         if (neededDrivers.contains(type.driverDisplayName))
             addJar(profile.driverFolder, driverJarPattern(type), type.driverDisplayName);
-        if (const QString path = changes.drivers.pathByType.value(type.name); !path.isEmpty())
-            lines.add("driver", u"%1 %2 %3"_s.arg(chosenDriver(plan, type).isEmpty() ? u"spare"_s
-                                                                                     : u"chosen"_s,
-                                                  driverJarPattern(type), path));
     }
+    for (const NodeLibrary &library : changes.drivers.libraries)
+        lines.add("driver", u"%1 %2 %3"_s.arg(library.isChosen ? u"chosen"_s : u"spare"_s,
+                                              library.pattern, library.path));
     if (plan.deploymentSync.kind == DeploymentSyncKind::Svn) {
         addJar(profile.osgiBundleFolder, u"[^/]*svnkit"_s, kSvnKitBundleJar.name);
         addJar(profile.driverFolder, u"[^/]*trilead"_s, kTrileadSshJar.name);
     }
 }
 
+void addSettings(RecordLines &lines, const ClusterPlan &plan, const ChangeSet &changes)
+{
+    lines.addHeading("setting NAME LABEL BEFORE AFTER KIND RESTART RISK FILE, with tabs");
+    lines.add("follows", changes.followedDeployment);
+    for (const RecordedSetting &setting : withSlowHashes(changes.settings, plan.cluster.domain))
+        lines.add("setting", setting.toRecordLine());
+    lines.addHeading("risk NAME TRIGGER SCOPE TEXT, with tabs");
+    for (const RiskRule &rule : riskRules())
+        lines.add("risk", rule.toRecordLine());
+}
+
 void addFiles(RecordLines &lines, const ChangeSet &changes)
 {
     constexpr int kOctal = 8;
-    lines.addHeading("setting NAME BEFORE AFTER");
-    lines.add("follows", changes.followedDeployment);
-    for (const GuardedSetting &setting : changes.guardedSettings)
-        lines.add("setting", u"%1 %2 %3"_s.arg(setting.name, setting.before, setting.after));
     lines.addHeading("file MODE ORIGINAL BASE INSTALLED PATH");
     const auto field = [](const QString &hash) { return hash.isEmpty() ? u"-"_s : hash; };
     for (const BundledFile &bundled : changes.bundledFiles) {
@@ -161,6 +169,7 @@ QByteArray recordText(const NodeNeeds &needs, const NodePlan &node, const Change
     addServer(lines, needs, node, changes);
     addHostChecks(lines, needs, node);
     addJars(lines, needs, changes);
+    addSettings(lines, needs.plan(), changes);
     addFiles(lines, changes);
     return lines.text();
 }

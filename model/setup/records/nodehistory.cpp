@@ -198,12 +198,14 @@ QStringList readBackup(const PackSource &files, const QString &name, InstalledBu
 /// Corrects the need for a restart, which the sender of a zip cannot know.
 void deriveRestartNeed(InstalledBundle &bundle, const NodeRecord &previous)
 {
-    const auto differs = [&](const QString &name) {
-        return bundle.settings.value(name) != previous.settings.value(name);
+    const auto splitsCluster = [](const RecordedSetting &setting) {
+        return setting.before != setting.after &&
+               setting.restartNeed == RestartNeed::AllServersTogether;
     };
     if (bundle.changedPaths.isEmpty() && bundle.startCommand == previous.startCommand)
         bundle.restartNeed = RestartNeed::None;
-    else if (bundle.runId.isEmpty() && (differs(u"time-zone"_s) || differs(u"domain"_s)))
+    else if (bundle.runId.isEmpty() &&
+             std::ranges::any_of(bundle.settingsAfter(previous), splitsCluster))
         bundle.restartNeed = RestartNeed::AllServersTogether;
 }
 

@@ -1,8 +1,10 @@
 #include "setup/records/noderecord.h"
 
 #include "base/pack/packsource.h"
+#include "base/support/oneline.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace das {
 
@@ -10,6 +12,26 @@ namespace {
 
 /// The words for the values of RestartNeed.
 const QStringList kRestartNeedWords{u"no"_s, u"yes"_s, u"all"_s};
+
+/// The words for the values of RecordedSetting::Kind.
+const QStringList kSettingKindWords{u"text"_s, u"key"_s, u"password"_s, u"jar"_s};
+
+RecordedSetting parseRecordedSetting(const QString &text)
+{
+    QStringList fields = text.split(u'\t');
+    std::ranges::replace(fields, u"-"_s, QString());
+    RecordedSetting setting{.name = fields.value(0),
+                            .before = fields.value(2),
+                            .after = fields.value(3),
+                            .label = fields.value(1),
+                            .risk = fields.value(6),
+                            .file = fields.value(7)};
+    if (const qsizetype kind = kSettingKindWords.indexOf(fields.value(4)); kind >= 0)
+        setting.kind = RecordedSetting::Kind(kind);
+    if (const qsizetype need = kRestartNeedWords.indexOf(fields.value(5)); need >= 0)
+        setting.restartNeed = RestartNeed(need);
+    return setting;
+}
 
 RecordedFile parseRecordedFile(const QString &text)
 {
@@ -32,6 +54,52 @@ QDateTime timeOfDeploymentId(const QString &id)
 {
     constexpr qsizetype kLengthUpToSeconds = 15;
     return QDateTime::fromString(id.left(kLengthUpToSeconds) + u'Z', u"yyyyMMdd'T'HHmmsst"_s);
+}
+
+QString RecordedSetting::toRecordLine() const
+{
+    QStringList fields{name,
+                       label,
+                       before,
+                       after,
+                       kSettingKindWords[qsizetype(kind)],
+                       restartNeedWord(restartNeed),
+                       risk,
+                       file};
+    for (QString &field : fields)
+        field = field.isEmpty() ? u"-"_s : oneLine(field).replace(u'\t', u' ');
+    return fields.join(u'\t');
+}
+
+const RecordedSetting *findSetting(const QList<RecordedSetting> &settings, const QString &name)
+{
+    const auto setting = std::ranges::find(settings, name, &RecordedSetting::name);
+    return setting == settings.end() ? nullptr : &*setting;
+}
+
+QList<RecordedSetting> withEarlierValues(QList<RecordedSetting> settings,
+                                         const QList<RecordedSetting> &earlier)
+{
+    for (RecordedSetting &setting : settings) {
+        const RecordedSetting *previous = findSetting(earlier, setting.name);
+        setting.before = previous == nullptr ? kNoSettingValue : previous->after;
+        if (previous != nullptr && previous->file != setting.file)
+            setting.file.clear();
+    }
+    for (RecordedSetting setting : earlier) {
+        if (findSetting(settings, setting.name) != nullptr)
+            continue;
+        setting.before = std::exchange(setting.after, kNoSettingValue);
+        settings.append(setting);
+    }
+    return settings;
+}
+
+QList<RecordedSetting> NodeRecord::settingsAfter(const NodeRecord &earlier) const
+{
+    const bool knowsEarlierFiles = earlier.deployment.isEmpty() ||
+                                   (followedDeployment == earlier.deployment && *this != earlier);
+    return knowsEarlierFiles ? settings : withEarlierValues(settings, earlier.settings);
 }
 
 const RecordedFile *NodeRecord::findFile(const QString &path) const
@@ -61,7 +129,7 @@ std::optional<NodeRecord> parseNodeRecord(const QByteArray &text)
         if (key == "file"_L1)
             record.files.append(parseRecordedFile(value));
         else if (key == "setting"_L1)
-            record.settings.insert(value.section(u' ', 0, 0), value.section(u' ', 2));
+            record.settings.append(parseRecordedSetting(value));
         else
             values.insert(key, value);
     }
@@ -75,6 +143,7 @@ std::optional<NodeRecord> parseNodeRecord(const QByteArray &text)
     record.nodeId = values.value(u"node"_s);
     record.identity = {values.value(u"domain"_s), values.value(u"address"_s),
                        values.value(u"home"_s)};
+    record.followedDeployment = values.value(u"follows"_s);
     record.startCommand = values.value(u"start"_s);
     for (const Role role : allRoles())
         record.roles.setFlag(role, values.value(u"roles"_s).split(u' ').contains(roleName(role)));

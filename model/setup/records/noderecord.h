@@ -67,6 +67,45 @@ struct RecordedFile {
     bool operator==(const RecordedFile &) const = default;
 };
 
+/// The value of a setting that a node's files lack.
+inline const QString kNoSettingValue = u"none"_s;
+/// The value of a key or a password that is the one of the product pack.
+inline const QString kDefaultSettingValue = u"default"_s;
+
+/// A setting of the plan as a node's files have it, with all that node.sh needs to name its change.
+/// The texts are English.
+struct RecordedSetting {
+    enum class Kind : quint8 {
+        Text,
+        Key,      ///< The values are fingerprints, which are never printed.
+        Password, ///< The same, but they can be compared only within one cluster domain.
+        Jar,      ///< The values do not count, because node.sh looks at the node's jars.
+    };
+
+    QString name = {};                ///< An ID without spaces, such as "eventStore/keepDays".
+    QString before = kNoSettingValue; ///< The value in the files from which the bundle was made.
+    QString after = {};               ///< The value in the bundle.
+    QString label = {};
+    Kind kind = Kind::Text;
+    RestartNeed restartNeed = RestartNeed::ThisServer; ///< The restart that a change needs.
+    QString risk = {}; ///< The name of what a change risks, if anything; see change/settingrisks.h.
+    /// The path of the file that has the value, or an empty string if no single file has it. For
+    /// Kind::Jar, this is a regular expression for the file name.
+    QString file = {};
+
+    /// Returns the value of the line "setting" in a record.
+    QString toRecordLine() const;
+    bool operator==(const RecordedSetting &) const = default;
+};
+
+/// Returns the setting `name`, or nullptr if `settings` lack it.
+const RecordedSetting *findSetting(const QList<RecordedSetting> &settings, const QString &name);
+
+/// Returns `settings` with the values that `earlier` has as their RecordedSetting::before. A
+/// setting that only one of the lists has is kNoSettingValue in the other.
+QList<RecordedSetting> withEarlierValues(QList<RecordedSetting> settings,
+                                         const QList<RecordedSetting> &earlier);
+
 /// The values that DAS Setup reads from a node's das-setup/node.txt. The user who runs the server
 /// can edit that file, so all values are untrusted.
 struct NodeRecord {
@@ -80,13 +119,18 @@ struct NodeRecord {
     QString startCommand = {}; ///< The command that starts the server with these files.
     /// The restart that a server needs if it was running during the installation.
     RestartNeed restartNeed = RestartNeed::ThisServer;
-    /// The values of change/guardedsettings.h that these files have, by name.
-    QMap<QString, QString> settings = {};
+    /// The ID of the bundle that was installed in the files from which this one was made, or "-" if
+    /// they had none. It is empty for a bundle from the product pack.
+    QString followedDeployment = {};
+    QList<RecordedSetting> settings = {};
     QList<RecordedFile> files = {};
 
     const RecordedFile *findFile(const QString &path) const;
     /// Returns true if a bundle has installed a keystore.
     bool hasKeystore() const;
+    /// Returns the settings with the values that they had before this bundle replaced `earlier`,
+    /// which is empty if the node had no record. node.sh chooses these values by the same rule.
+    QList<RecordedSetting> settingsAfter(const NodeRecord &earlier) const;
     bool operator==(const NodeRecord &) const = default;
 };
 

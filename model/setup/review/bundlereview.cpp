@@ -1,13 +1,15 @@
 #include "setup/review/bundlereview.h"
 
+#include "base/pack/packinspection.h"
 #include "base/pack/zippack.h"
 #include "base/support/fileio.h"
 #include "base/support/languages.h"
 #include "base/support/sha256.h"
 #include "base/support/text.h"
-#include "setup/change/guardedsettings.h"
+#include "setup/change/nodesettings.h"
 #include "setup/change/secretchoice.h"
 #include "setup/change/settingeffects.h"
+#include "setup/change/settingrisks.h"
 #include "setup/output/bundle.h"
 #include "setup/output/clientsteps.h"
 #include "setup/review/offlinereview.h"
@@ -171,9 +173,8 @@ NodeInstallation compareWithEarlierBundle(PendingChanges &pending, const NodePla
             "Its earlier bundle is missing or damaged, so all its files count as changed"));
     }
     pending.installsBundle = true;
-    for (GuardedSetting &setting : changes.guardedSettings)
-        setting.before = record.settings.value(setting.name, kNoGuardedValue);
-    state.replacedDatabases = findReplacedDatabases(changes.guardedSettings);
+    state.replacedDatabases =
+        findReplacedDatabases(withEarlierValues(changes.settings, record.settings));
     return state;
 }
 
@@ -216,40 +217,54 @@ DeploymentInput withEarlierPasswords(DeploymentInput input, const QStringList &n
     return input;
 }
 
+/// Returns the risks that the node of `baseline` asks about when it gets `changes`, as far as its
+/// files or its `earlier` bundle show them. A node whose folder is elsewhere may have run.
+QStringList findRisksOnNode(const DeploymentInput &input, const Baseline &baseline,
+                            const ChangeSet &changes, const EarlierBundles &earlier)
+{
+    const ProductProfile &profile = *input.profile;
+    const Result<NodeFiles> files =
+        baseline.kind == BaselineKind::Pack ? fail({}) : openBaseline(baseline, profile);
+    if (files)
+        return findSettingRisks(
+            withEarlierValues(changes.settings, readNodeSettings(profile, files->current())), {},
+            baseline.kind == BaselineKind::Copy ||
+                inspectPackFiles(files->current(), profile).hasRun);
+    const NodeInstallation *state = earlier.state.find(baseline.node.id);
+    if (state == nullptr)
+        return {};
+    const InstalledBundle record = state->history.installed();
+    const QList<RecordedSetting> settings =
+        withSlowHashes(changes.settings, record.identity.domain);
+    return findSettingRisks(withEarlierValues(settings, record.settings), {}, true);
+}
+
 /// Returns the value of BundleReview::secretWarnings.
 QStringList describeReplacedSecrets(const DeploymentInput &input, const Comparison &comparison,
                                     const EarlierBundles &earlier)
 {
     const QMap<QString, QString> textByName{
-        {u"administrator"_s,
+        {kAdminPasswordRisk,
          Text::tr("These bundles have another administrator's password than the files or the "
                   "earlier bundles of: %1. If you intend that, tell their administrators to "
                   "install with --accept password-change. Otherwise, create the bundles again with "
                   "the cluster's password.")},
-        {u"key"_s,
+        {kKeyRisk,
          Text::tr("These bundles have another key than the files or the earlier bundles of: %1. If "
                   "you intend that, tell their administrators to install with --accept key-change. "
-                  "Otherwise, create the bundles again with the cluster's keystore.")}};
+                  "Otherwise, create the bundles again with the cluster's keystore.")},
+        {kServicePasswordRisk,
+         Text::tr("These bundles have another database or Subversion password than the files or "
+                  "the earlier bundles of: %1. If you intend that, tell their administrators to "
+                  "install with --accept service-password. Otherwise, create the bundles again "
+                  "with the current password.")}};
     QMap<QString, QStringList> nodesByText;
     for (const Baseline &baseline : knownBaselines(input)) {
         const QString &node = baseline.node.id;
-        const Result<NodeFiles> files =
-            baseline.kind == BaselineKind::Pack ? fail({}) : openBaseline(baseline, *input.profile);
-        QMap<QString, QString> known;
-        if (files)
-            known = readGuardedValues(*input.profile, input.plan, files->current());
-        else if (const NodeInstallation *state = earlier.state.find(node))
-            known = state->history.installed().settings;
         const ChangeSet changes = comparison.pending[node].changes;
-        for (const auto &[name, before, after] : changes.guardedSettings) {
-            if (known.value(name, after) == after || known[name] == kNoGuardedValue)
-                continue;
-            if (textByName.contains(name))
-                nodesByText[textByName[name]].append(node);
-            else if (files && changes.isNew && name.startsWith(kGuardedPasswordPrefix))
-                nodesByText[Text::tr("These bundles have another database or Subversion password "
-                                     "than the folders of: %1.")]
-                    .append(node);
+        for (const QString &risk : findRisksOnNode(input, baseline, changes, earlier)) {
+            if (textByName.contains(risk))
+                nodesByText[textByName[risk]].append(node);
         }
     }
     QStringList warnings;

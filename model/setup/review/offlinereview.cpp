@@ -3,14 +3,14 @@
 #include "base/pack/packinspection.h"
 #include "base/support/oneline.h"
 #include "base/support/text.h"
-#include "setup/change/guardedsettings.h"
+#include "setup/change/nodesettings.h"
+#include "setup/change/settingrisks.h"
 #include "setup/records/previoushome.h"
 #include "setup/review/secretdifferences.h"
 #include "setup/rules/validate.h"
 #include "setup/script/nodeclient.h"
 
 #include <QFileInfo>
-#include <QUrl>
 
 #include <algorithm>
 #include <unistd.h>
@@ -51,7 +51,7 @@ void findReplacements(Installations &state, const DeploymentInput &input,
             node.otherNode =
                 oneLine(KnownNode{installed.nodeId, installed.identity.address, {}}.displayName());
         if (node.hasRun || baseline.kind == BaselineKind::Copy)
-            node.replacedDatabases = findReplacedDatabases(changes.guardedSettings);
+            node.replacedDatabases = findReplacedDatabases(changes.settings);
         if (((node.hasRun && !changes.files.isEmpty()) || !node.otherNode.isEmpty()) &&
             canInspectFolder(baseline))
             nodesToInspect.append(node.node);
@@ -83,16 +83,14 @@ bool canInspectFolder(const Baseline &baseline)
            (geteuid() == 0 || QFileInfo(baseline.path).ownerId() == geteuid());
 }
 
-QList<ReplacedDatabase> findReplacedDatabases(const QList<GuardedSetting> &settings)
+QList<ReplacedDatabase> findReplacedDatabases(const QList<RecordedSetting> &settings)
 {
-    const auto decoded = [](const QString &value) {
-        return oneLine(QUrl::fromPercentEncoding(value.toUtf8()));
-    };
     QList<ReplacedDatabase> databases;
-    for (const auto &[name, before, after] : settings) {
-        if (name.startsWith(kGuardedDatabasePrefix) && before != kNoGuardedValue && before != after)
-            databases.append(
-                {name.sliced(kGuardedDatabasePrefix.size()), decoded(before), decoded(after)});
+    for (const RecordedSetting &setting : settings) {
+        if (setting.after != kNoSettingValue &&
+            findSettingRisks({setting}, {}, true).contains(kDataLeftBehindRisk))
+            databases.append({databaseKeyOfSetting(setting.name), oneLine(setting.before),
+                              oneLine(setting.after)});
     }
     return databases;
 }

@@ -18,7 +18,7 @@ struct OfflineReview {
 bool canInspectFolder(const Baseline &baseline);
 
 /// Returns the databases that node.sh will find replaced when it installs a bundle with `settings`.
-QList<ReplacedDatabase> findReplacedDatabases(const QList<GuardedSetting> &settings);
+QList<ReplacedDatabase> findReplacedDatabases(const QList<RecordedSetting> &settings);
 
 /// Returns the review of the nodes of `baselines`, which are files on this computer. Fails if a
 /// file cannot be read or edited, or if `progress` cancels.

@@ -6,8 +6,8 @@
 #include "base/profile/purging.h"
 #include "base/support/oneline.h"
 #include "base/support/text.h"
-#include "setup/change/keystorechanges.h"
 #include "setup/change/secretchoice.h"
+#include "setup/change/settingrisks.h"
 #include "setup/review/pendingchanges.h"
 #include "setup/review/secretdifferences.h"
 
@@ -130,8 +130,7 @@ NodeReview reviewOfNode(const PendingChanges &pending, const NodeInstallation &s
 }
 
 /// Adds the notes and the risks of one node's `changes`.
-void addNotesAndRisks(Review &review, const ChangeSet &changes, const NodeInstallation &state,
-                      const ProductProfile &profile)
+void addNotesAndRisks(Review &review, const ChangeSet &changes, const NodeInstallation &state)
 {
     if (!changes.keyNote.isEmpty())
         review.notes.append(changes.keyNote);
@@ -141,14 +140,34 @@ void addNotesAndRisks(Review &review, const ChangeSet &changes, const NodeInstal
                                 .arg(changes.nodeId, changes.peerId));
     if (state.history.isDeployed())
         noteNewDatasourceSettings(review, changes.files);
-    // An empty folder has no key to lose, even if the product pack contains a custom one.
-    if (state.isInstalled && replacesOwnKey(changes, profile) &&
-        !review.risks.contains(Risk::KeyChange))
-        review.risks.append(Risk::KeyChange);
     if (changes.drivers.mayDowngrade && !review.risks.contains(Risk::OlderDriver))
         review.risks.append(Risk::OlderDriver);
     if (changes.drivers.replacesSharedJar && !review.risks.contains(Risk::SharedDriver))
         review.risks.append(Risk::SharedDriver);
+}
+
+/// Adds the risks of the settings that a deployment changes on the node that has `state`.
+void addRisksOfDeployment(Review &review, const PendingChanges &pending,
+                          const NodeInstallation &state)
+{
+    const ChangeSet &changes = pending.changes;
+    QStringList &covered = review.filesByNode[state.node].coveredRisks;
+    // An empty folder has nothing to lose, even if the product pack has a key or a password.
+    if (!state.isInstalled) {
+        covered = allSettingRisks();
+        return;
+    }
+    // A copy of the configuration does not show whether its node has run.
+    covered = findSettingRisks(changes.settings, changes.replacedPaths(),
+                               state.hasRun || pending.baseline == BaselineKind::Copy);
+    if (covered.contains(kKeyRisk) && !review.risks.contains(Risk::KeyChange))
+        review.risks.append(Risk::KeyChange);
+    // A deployment has its own checks for the other risks, which know more than a record: the
+    // host's time zone, the failover hosts of a database, and the URL of the working copy.
+    for (const auto risk : {kAdminPasswordRisk, kServicePasswordRisk, kPurgingRisk, kJarRisk}) {
+        if (covered.contains(risk))
+            review.settingRisks.append(risk);
+    }
 }
 
 /// Returns a sentence if `node` has had another installation folder on its host. `deployed` is the
@@ -260,7 +279,8 @@ void addComparison(Review &review, const DeploymentInput &input, const Installat
             continue;
         const NodeInstallation &nodeState = *state.find(planned.id);
         NodeReview &node = review.filesByNode[planned.id] = reviewOfNode(*pending, nodeState);
-        addNotesAndRisks(review, pending->changes, nodeState, *input.profile);
+        addNotesAndRisks(review, pending->changes, nodeState);
+        addRisksOfDeployment(review, *pending, nodeState);
         if (const ChangeSet &changes = pending->changes; !changes.unrecordedPaths.isEmpty()) {
             node.notes.append(
                 Text::tr("It also gets these files of %1, which no deployment is known to have "
@@ -270,7 +290,7 @@ void addComparison(Review &review, const DeploymentInput &input, const Installat
             review.restsOnOneNode |= planned.templateNodeId.isEmpty() &&
                                      changes.peerId != planned.id && !review.isFilesOnly;
         }
-        if (!node.isNew || history.isEmpty())
+        if (!node.isNew || history.isEmpty() || nodeState.hasRun)
             addEffects(review, pending->changes.effects);
         if (const std::optional<TimeZoneChange> &change = pending->timeZoneChange)
             review.timeZoneWarning = describeTimeZoneChange(*change, review.isFilesOnly);
@@ -330,6 +350,22 @@ void addRestoredNode(Review &review, const ProductProfile &profile, const NodeIn
     if (const auto change = findTimeZoneChange(profile, node.files, state, previous);
         change && (previous || state.hasRun))
         review.timeZoneWarning = describeTimeZoneChange(*change, review.isFilesOnly);
+}
+
+void addRisksOfUndo(Review &review, const NodeInstallation &state, const QString &restoreTo)
+{
+    QStringList &covered = review.filesByNode[state.node].coveredRisks;
+    NodeRecord earlier;
+    for (const InstalledBundle &bundle : state.history.bundles) {
+        if (bundle.name > restoreTo) {
+            QList<RecordedSetting> settings = bundle.settingsAfter(earlier);
+            for (RecordedSetting &setting : settings)
+                std::swap(setting.before, setting.after);
+            covered += findSettingRisks(settings, bundle.changedPaths, state.hasRun);
+        }
+        earlier = bundle;
+    }
+    review.settingRisks += covered;
 }
 
 } // namespace das

@@ -48,6 +48,9 @@ struct NodeReview {
     /// IDs of another node.
     bool isOutOfStep = false;
     QList<EditEffect> effects = {}; ///< The effect of each of `files` on a running server.
+    /// The risks that node.sh need not ask about once the user has confirmed the review. Their
+    /// names are in change/settingrisks.h.
+    QStringList coveredRisks = {};
 
     bool changesStartCommand() const { return startCommand && startCommand->isCertain(); }
 };
@@ -99,6 +102,8 @@ struct Review {
     /// The nodes whose files change under a running server that the run does not restart.
     QStringList unmanagedServers = {};
     QList<Risk> risks = {}; ///< The dangers that each need their own confirmation.
+    /// The risks of change/settingrisks.h that question() asks about.
+    QStringList settingRisks = {};
     /// If set, question() returns this translated text, which is empty if nothing is to be asked.
     std::optional<QString> ownQuestion = {};
 
@@ -145,5 +150,9 @@ QList<PastDeployment> historyOfPlanNodes(Installations state, const ClusterPlan 
 void addRestoredNode(Review &review, const ProductProfile &profile, const NodeInstallation &state,
                      const QString &restoreTo, const QList<FileChange> &files,
                      const QList<PastDeployment> &history);
+
+/// Adds to `review` the risks of the settings that an undo to the backup `restoreTo` changes on the
+/// node that has `state`.
+void addRisksOfUndo(Review &review, const NodeInstallation &state, const QString &restoreTo);
 
 } // namespace das

@@ -2,6 +2,7 @@
 
 #include "base/plan/secrets.h"
 #include "base/support/text.h"
+#include "setup/change/settingrisks.h"
 #include "setup/output/clusterchange.h"
 #include "setup/output/linediff.h"
 
@@ -22,6 +23,40 @@ QString describePurging(const Review &review)
                                   "analytics-config.xml has its own list of tables."));
     sentences.append(Text::tr("An undo does not bring them back."));
     return sentences.join(u' ');
+}
+
+/// Returns what an undo may lose where a deployment has a Risk or a refusal.
+QStringList describeLossesOfUndo(const Review &review)
+{
+    QStringList sentences;
+    if (review.settingRisks.contains(kDataLeftBehindRisk))
+        sentences.append(Text::tr("The servers return to their earlier databases, and no longer "
+                                  "show what they have stored since. DAS Setup copies no data."));
+    if (review.settingRisks.contains(kRegistryLossRisk))
+        sentences.append(Text::tr("The earlier registry mounts delete the dashboards and settings "
+                                  "in the local registries."));
+    if (review.settingRisks.contains(kRepositoryRisk))
+        sentences.append(Text::tr("The Subversion URL changes, but a server keeps the URL of its "
+                                  "working copy until you run \"svn relocate\" there."));
+    return sentences;
+}
+
+/// Returns the questions for Review::settingRisks. The key and the time zone have their own.
+QStringList questionsAboutSettings(const Review &review)
+{
+    QStringList questions;
+    const auto ask = [&](QLatin1StringView risk, const QString &question) {
+        if (review.settingRisks.contains(risk))
+            questions.append(question);
+    };
+    ask(kPurgingRisk, Text::tr("Delete older events from now on?"));
+    ask(kAdminPasswordRisk, Text::tr("Change the administrator's password?"));
+    ask(kServicePasswordRisk, Text::tr("Change the password of a database or of Subversion?"));
+    ask(kJarRisk, Text::tr("Change the JDBC driver or the SVN client libraries?"));
+    ask(kDataLeftBehindRisk, riskTexts(Risk::DataLeftBehind).question);
+    ask(kRegistryLossRisk, riskTexts(Risk::RegistryLoss).question);
+    ask(kRepositoryRisk, Text::tr("Change the Subversion URL?"));
+    return questions;
 }
 
 QStringList describeLastDeployment(const Review &review)
@@ -156,6 +191,35 @@ QString questionOfDeployment(const Review &review)
     return replacesOtherWork ? Text::tr("Deploy these changes?") : QString();
 }
 
+/// Returns the question about the run as a whole, or an empty string if it needs none.
+QString questionOfRun(const Review &review)
+{
+    QStringList questions;
+    if (review.restsOnOneNode)
+        questions.append(
+            Text::tr("Only one node confirms what is copied from it. Copy it anyway?"));
+    if (!review.changedHomeWarning.isEmpty())
+        questions.append(Text::tr("Deploy to the new installation folders?"));
+    if (!review.timeZoneWarning.isEmpty() &&
+        (review.isFilesOnly || review.kind != DeploymentKind::Undo))
+        questions.append(Text::tr("Change the time zone?"));
+    if (!std::ranges::all_of(review.filesByNode, &QStringList::isEmpty,
+                             &NodeReview::overwrittenPaths))
+        questions.append(Text::tr("Overwrite the edited values?"));
+    if (!questions.isEmpty() && review.stopsServers)
+        questions.append(questionOfDeployment(review));
+    if (!questions.isEmpty())
+        return questions.join(u' ');
+    if (review.isFilesOnly)
+        return review.unmanagedServers.isEmpty() || review.kind == DeploymentKind::Undo
+                   ? QString()
+                   : Text::tr("Deploy anyway?");
+    if (review.kind == DeploymentKind::Undo)
+        return review.resumesOperation ? Text::tr("Finish the interrupted undo?")
+                                       : Text::tr("Undo this deployment?");
+    return questionOfDeployment(review);
+}
+
 bool hasNoFurtherLosses(const Review &review, const Review &shown)
 {
     return std::ranges::all_of(review.losses(), [known = shown.losses()](const QString &loss) {
@@ -261,7 +325,7 @@ QStringList Review::losses() const
     QStringList paragraphs{describePurging(*this), eventLossWarning, changedHomeWarning,
                            timeZoneWarning, replacementWarnings.join(u' ')};
     paragraphs.removeAll(QString());
-    return paragraphs + describeOverwrittenEdits();
+    return paragraphs + describeLossesOfUndo(*this) + describeOverwrittenEdits();
 }
 
 QStringList Review::remarks() const
@@ -292,28 +356,9 @@ QString Review::question() const
 {
     if (ownQuestion)
         return *ownQuestion;
-    QStringList questions;
-    if (restsOnOneNode)
-        questions.append(
-            Text::tr("Only one node confirms what is copied from it. Copy it anyway?"));
-    if (!changedHomeWarning.isEmpty())
-        questions.append(Text::tr("Deploy to the new installation folders?"));
-    if (!timeZoneWarning.isEmpty() && (isFilesOnly || kind != DeploymentKind::Undo))
-        questions.append(Text::tr("Change the time zone?"));
-    if (!std::ranges::all_of(filesByNode, &QStringList::isEmpty, &NodeReview::overwrittenPaths))
-        questions.append(Text::tr("Overwrite the edited values?"));
-    if (!questions.isEmpty() && stopsServers)
-        questions.append(questionOfDeployment(*this));
-    if (!questions.isEmpty())
-        return questions.join(u' ');
-    if (isFilesOnly)
-        return unmanagedServers.isEmpty() || kind == DeploymentKind::Undo
-                   ? QString()
-                   : Text::tr("Deploy anyway?");
-    if (kind == DeploymentKind::Undo)
-        return resumesOperation ? Text::tr("Finish the interrupted undo?")
-                                : Text::tr("Undo this deployment?");
-    return questionOfDeployment(*this);
+    QStringList questions = questionsAboutSettings(*this) << questionOfRun(*this);
+    questions.removeAll(QString());
+    return questions.join(u' ');
 }
 
 QString Review::consent() const

@@ -16,10 +16,10 @@ enum class Risk : quint8 {
     RootServer,     ///< A server runs as root.
     OtherCluster,   ///< A node of the plan belongs to another cluster.
     OtherNode,      ///< An installation folder was deployed as another node.
-    KeyChange,      ///< Nodes that have their own key get another one.
+    KeyChange,      ///< Nodes that have their own key, or that have run, get another one.
     DataLeftBehind, ///< A server that has run gets other databases.
-    OlderDriver,    ///< A JDBC driver is replaced by one that may be older.
-    SharedDriver,   ///< A JDBC driver is replaced that the product's other servers load too.
+    OlderDriver,    ///< A driver or an SVN library is replaced by one that may be older.
+    SharedDriver,   ///< Such a jar is replaced that the product's other servers load too.
     RemoveCluster,  ///< An undo takes back the first installation of a node.
     FailedTest,     ///< The test of a service that the nodes need has failed.
 };

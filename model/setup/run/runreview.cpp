@@ -2,6 +2,7 @@
 
 #include "base/pack/homeinmemory.h"
 #include "base/pack/packfiles.h"
+#include "setup/change/settingrisks.h"
 #include "setup/services/trypasswords.h"
 
 namespace das {
@@ -50,9 +51,14 @@ void addUndo(Review &review, const DeploymentRun &run)
         const NodeInstallation &node = *run.installed.find(restore.node);
         addRestoredNode(review, *run.input.profile, node, restore.restoreTo,
                         run.restoredFiles.value(node.node), history);
-        if (removesFromCluster(run, restore))
+        if (removesFromCluster(run, restore)) {
             review.risks.append(Risk::RemoveCluster);
-        else if (restoresKeystore(node.history, restore.restoreTo))
+            continue;
+        }
+        if (!review.resumesOperation)
+            addRisksOfUndo(review, node, restore.restoreTo);
+        if (restoresKeystore(node.history, restore.restoreTo) ||
+            review.settingRisks.contains(kKeyRisk))
             review.risks.append(Risk::KeyChange);
     }
     std::ranges::sort(review.risks);

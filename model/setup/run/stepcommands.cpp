@@ -1,6 +1,7 @@
 #include "setup/run/stepcommands.h"
 
 #include "base/pack/packarchive.h"
+#include "setup/change/settingrisks.h"
 #include "setup/run/logging.h"
 
 namespace das {
@@ -30,6 +31,24 @@ QStringList lockArguments(DeploymentRun &run, const QString &node)
     return arguments;
 }
 
+/// Returns the risks about which node.sh must not ask during `step`, because the user has confirmed
+/// them in the review. It refuses any other risk that it finds.
+QStringList confirmedRisks(const DeploymentRun &run, const StepCommand &step)
+{
+    if (!step.installs && !step.restores)
+        return {};
+    // A rollback, and the rest of an interrupted undo, need no confirmation.
+    if (step.restores && (!run.isUndo() || run.outline.resumesOperation))
+        return allSettingRisks();
+    QStringList risks =
+        run.result.review.value_or(Review()).filesByNode.value(step.node).coveredRisks;
+    // node.sh cannot know the key or the password in an edited file. The review has shown that
+    // file, and has asked about any keystore that is restored.
+    if (run.undoOptions(step.node).contains("--force"_L1))
+        risks += {kKeyRisk, kAdminPasswordRisk};
+    return risks;
+}
+
 NodeCommandLine commandLineOf(DeploymentRun &run, const StepCommand &step)
 {
     const QString &node = step.node;
@@ -37,6 +56,8 @@ NodeCommandLine commandLineOf(DeploymentRun &run, const StepCommand &step)
                             step.arguments + lockArguments(run, node) + run.undoOptions(node)};
     command.arguments +=
         {u"--deployment"_s, run.outline.deployment, u"--by"_s, run.identity.holder()};
+    for (const QString &risk : confirmedRisks(run, step))
+        command.arguments += {u"--accept"_s, risk};
     if (step.installs) {
         const PendingChanges &pending = *run.comparison.pending.constFind(node);
         if (pending.installsBundle)
@@ -81,10 +102,11 @@ StepCommand installStep(const QString &node, RestartNeed restartNeed)
 
 StepCommand restoreStep(const QString &node, const QString &restoreTo)
 {
-    return {node,
-            {u"undo"_s, u"--to"_s, restoreTo},
-            Text::tr("its previous files are restored"),
-            DeploymentStep::Restored};
+    return {.node = node,
+            .arguments = {u"undo"_s, u"--to"_s, restoreTo},
+            .activity = Text::tr("its previous files are restored"),
+            .progressAfterwards = DeploymentStep::Restored,
+            .restores = true};
 }
 
 QList<NodeOutput> sendSteps(DeploymentRun &run, const QList<StepCommand> &steps)

@@ -16,6 +16,7 @@ struct StepCommand {
     /// Set if the command installs the node's bundle, to the restart that the bundle records as
     /// necessary.
     std::optional<RestartNeed> installs = {};
+    bool restores = false; ///< True if the command takes back installations.
 };
 
 /// Returns the step that only locks `node`, so that no other run can change it at the same time.

@@ -1,4 +1,5 @@
 #include "setup/script/folderscript.h"
+#include "setup/change/settingrisks.h"
 
 #include "base/pack/jars.h"
 #include "base/plan/databases.h"
@@ -133,6 +134,7 @@ QString folderSettings(const ProductProfile &profile, const ClusterPlan &plan, c
            shellAssignment("status_files"_L1, pathsChangedByDeployment(profile, plan).join(u'\n')) +
            shellAssignment("replaceable_files"_L1, replaceableFilePatterns(profile).join(u'\n')) +
            shellAssignment("planned_databases"_L1, plannedDatabaseTable(plan, node)) +
+           shellAssignment("all_risks"_L1, allSettingRisks().join(u' ')) +
            subversionShellVariables(plan.deploymentSync);
 }
 

@@ -331,77 +331,327 @@ is_first_installation() {
 
 # ---- Jars ------------------------------------------------------------------------------------------------------------
 
-# Prints the numbers in the file name of a driver. The number in "sqljdbc42" is not the version of that driver.
+# Prints the numbers in the file name of a jar, such as 5.1.49. The number in "sqljdbc42" is not the version of that
+# driver.
 print_driver_version() { # PATH
-    say "${1##*/}" | sed 's/_1\.0\.0\.jar$//; s/^sqljdbc/0-/; s/[^0-9]\{1,\}/./g; s/^\.//; s/\.$//'
+    say "${1##*/}" | sed -e 's/_1\.0\.0\.jar$//' -e 's/^sqljdbc/0-/' -e 's/[^0-9]\{1,\}/./g' -e 's/^\.//' -e 's/\.$//'
+}
+
+# Succeeds if the file names show that the new jar is no older than the one that it replaces.
+is_no_downgrade() { # NEW_PATH OLD_PATH
+    case ${2##*/}:${1##*/} in
+    mariadb*:mysql*) return 1 ;; # The versions of two different drivers cannot be compared.
+    esac
+    new_version=$(print_driver_version "$1")
+    old_version=$(print_driver_version "$2")
+    if [ -z "$old_version" ] || [ "$old_version" = "${new_version%%.*}" ]; then
+        return 1 # The old name has no version, or only the major one.
+    fi
+    printf '%s\n' "$old_version" "$new_version" | sort -c -V 2>/dev/null
 }
 
 object_to_replaced_driver() { # NEW_PATH OLD_PATH
-    [ "$server_folder" = ./ ] || object shared-driver "${1##*/} replaces $2, which the other servers in $home load too."
-    case ${2##*/}:${1##*/} in mariadb*:mysql*) old_version='' ;; *) old_version=$(print_driver_version "$2") ;; esac
-    new_version=$(print_driver_version "$1")
-    [ "$old_version" != "${new_version%%.*}" ] || old_version='' # The name has only the major version.
-    printf '%s\n' "${old_version:-unknown}" "$new_version" | sort -c -V 2>/dev/null ||
+    if [ "$server_folder" != ./ ]; then
+        object shared-driver "${1##*/} replaces $2, which the other servers in $home load too."
+    fi
+    if ! is_no_downgrade "$1" "$2"; then
         object older-driver "${1##*/} replaces $2, which may be newer."
+    fi
 }
 
 print_jars() { # PATTERN
     printf '%s\n' "$jar_folder"lib/*.jar "$jar_folder"dropins/*.jar | grep -i -E -e "/$1"
 }
 
-# A node has one driver for each type of database. A chosen one replaces the others, and a spare one gives way to them.
+# A node has one version of each JDBC driver and SVN client library. A chosen jar replaces the other versions, and a
+# spare one gives way to them. Adds the lines "drop PATH" and "skip PATH" to `driver_decisions`.
 decide_on_driver() { # chosen|spare PATTERN PATH
-    [ -f "$bundle/$3" ] || [ -f "$3" ] || return 0
-    own_copy=$(say "${3##*/}" | sed 's/-/_/g; s/[.]jar$/_1.0.0.jar/')
+    if [ ! -f "$bundle/$3" ] && [ ! -f "$3" ]; then
+        return 0
+    fi
     while read -r other; do
-        case $other in '' | "$3" | */"$own_copy") continue ;; esac
-        [ "$1" = chosen ] && decision="drop $other" || decision="skip $3"
-        driver_decisions=$driver_decisions$decision$newline
-        [ "$1" = spare ] || grep -q -F -e " - $other" "$bundle/$record" || object_to_replaced_driver "$3" "$other"
+        if [ -z "$other" ] || [ "$other" = "$3" ] || is_copy_of_jar "$other" "$3"; then
+            continue
+        fi
+        if [ "$1" = spare ]; then
+            driver_decisions="${driver_decisions}skip $3$newline"
+            continue
+        fi
+        driver_decisions="${driver_decisions}drop $other$newline"
+        # If the record deletes that jar, the sender has seen it, and has confirmed these risks.
+        if ! grep -q -F -e " - $other" "$bundle/$record"; then
+            object_to_replaced_driver "$3" "$other"
+        fi
     done <<JARS
 $(print_jars "$2")
 JARS
 }
 
-# ---- Settings --------------------------------------------------------------------------------------------------------
-
-# Prints "NAME FROM TO" for each line "setting" that differs between two records. An undo goes from LATER to EARLIER.
-# If LATER was made from the node's files as they were then, it knows the earlier value best. A bundle that means
-# to leave the setting NAME as it is also has "kept-NAME".
-print_changed_settings() { # EARLIER LATER
-    [ -f "$1" ] || set -- /dev/null "$2"
-    awk -v command="$command" -v id=- '
-        part == "earlier" && $1 == "bundle" { id = $2 }
-        part == "earlier" && $1 == "setting" { earlier[$2] = earlier["kept-" $2] = $4 }
-        part == "later" && $1 == "follows" { follows = $2 }
-        part == "later" && $1 == "setting" {
-            before = (follows == id || !($2 in earlier)) ? $3 : earlier[$2]
-            if (before "" != $4 "") print $2, command == "undo" ? $4 " " before : before " " $4
-        }' part=earlier "$1" part=later "$2"
+# Succeeds if PATH is the OSGi bundle that the server has made of JAR.
+is_copy_of_jar() { # PATH JAR
+    [ "${1##*/}" = "$(say "${2##*/}" | sed -e 's/-/_/g' -e 's/[.]jar$/_1.0.0.jar/')" ]
 }
 
-# Objects to the changes whose harm other files cannot repair. A value that the product pack has is written as -.
-object_to_lasting_changes() { # EARLIER LATER
-    while read -r name from to; do
-        case $name:$from in
-        key:[!-]*) object key-change "The node would get another key, or WSO2's public one, and could not read what" \
-            "the cluster has encrypted. Ask for a bundle with the cluster's keystore." ;;
-        administrator:[!-]*) object password-change "The files would get another administrator's password, but the" \
-            "user database keeps its own. Ask for a bundle with the password that is valid there." ;;
-        kept-passwords*:[!-]*) [ "$command" = undo ] || object password-change "This bundle would bring back an" \
-            "earlier password (${name#*.}). Ask for a bundle from a fresh copy of this node." ;;
-        database.*:[!-]*) [ ! -e "$log" ] || object data-left-behind "The database \"${name#*.}\" changes from $from" \
-            "to $to. No data is copied. Ask the sender whether the data may stay behind." ;;
-        repository:[!-]*) [ "$to" = - ] || [ ! -d "$artifacts/.svn" ] || object repository-change "The Subversion URL" \
-            "changes to $to, but the server would keep $from. Stop it, and run \"svn relocate\" in $home/$artifacts." ;;
-        time-zone:*) restart_need=all && [ -e "$log" ] && say "What may be lost: the time zone changes, so Spark can" \
-            "overwrite the latest daily and monthly sums with wrong ones. Stop all nodes before you start any." ;;
-        domain:*) restart_need=all ;;
-        start:*) changes_product=yes ;;
+# ---- Settings --------------------------------------------------------------------------------------------------------
+# The script knows no setting. A record describes each one, and each risk, in lines whose fields have tabs between them:
+#
+#   setting NAME LABEL BEFORE AFTER KIND RESTART RISK FILE
+#   risk NAME TRIGGER SCOPE TEXT
+#
+# AFTER is the value in the bundle, and BEFORE the one in the files from which the bundle was made. A setting without a
+# line has the value "none". KIND is "text", "key", "password" or "jar". The values of a key and a password are
+# fingerprints, which are never printed. RESTART is "no", "yes" or "all". RISK names the lines "risk" that apply to the
+# setting, and is also the name for --accept. FILE has the value, or is a pattern for the versions of a jar.
+#
+# TRIGGER says which changes are a risk, and SCOPE on which nodes; see is_triggered and is_in_scope below.
+
+# Prints "RESTART RISK TEXT" for each setting that `changes` changes, with - for no risk. An installation goes from the
+# record EARLIER to LATER, and an undo goes back. The awk program reads lines such as these:
+#
+#   earlier, later   follows 20270104T091502114Z
+#                    setting eventStore/keepDays<TAB>Days to keep events<TAB>forever<TAB>30<TAB>text<TAB>yes<TAB>...
+#                    risk purging<TAB>lower<TAB>has-run<TAB>Events that are older will be deleted.
+#   findings         jar repository/components/lib/driver-0.jar                  a jar that the node has now
+#                    known bundle 644 9f86... 60a3... repository/conf/carbon.xml   a line of `changes`
+# shellcheck disable=SC2016 # The text is for awk.
+print_changed_settings() { # EARLIER LATER
+    earlier_record=/dev/null
+    if [ -f "$1" ]; then
+        earlier_record=$1
+    fi
+    scopes=always
+    if has_run "$home"; then
+        scopes="$scopes has-run"
+    fi
+    if [ -d "$artifacts/.svn" ]; then
+        scopes="$scopes has-working-copy"
+    fi
+    {
+        printf 'jar %s\n' "$jar_folder"lib/*.jar "$jar_folder"dropins/*.jar
+        say "$changes"
+    } | awk -v command="$command" -v scopes=" $scopes " '
+        part != "findings" && $1 == "bundle" { id[part] = $2 }
+        part != "findings" && $1 == "domain" { domain[part] = $0 }
+        part != "findings" && FNR == 1 { source[part] = FILENAME }
+        part == "later" && $1 == "follows" { follows = $2 }
+        part != "findings" && $1 == "setting" {
+            split(substr($0, length("setting ") + 1), field, "\t")
+            name = field[1]
+            before[part, name] = field[3]
+            after[part, name] = field[4]
+            if (!(name in label)) {
+                names[++name_count] = name
+                label[name] = field[2]
+                kind[name] = field[5]
+                restart[name] = field[6]
+                risk[name] = field[7]
+                file[name] = field[8]
+            }
+            if (file[name] != field[8])
+                file[name] = "-"
+        }
+        part == "later" && $1 == "risk" {
+            split(substr($0, length("risk ") + 1), field, "\t")
+            rule_name[++rule_count] = field[1]
+            rule_trigger[rule_count] = field[2]
+            rule_scope[rule_count] = field[3]
+            rule_text[rule_count] = field[4]
+        }
+        part == "findings" && $1 == "jar" {
+            path = substr($0, length("jar ") + 1)
+            paths[++path_count] = path
+            exists["from", path] = 1
+            exists["to", path] = 1
+        }
+        part == "findings" && $1 != "jar" && NF > 0 {
+            now = $4
+            wanted = $5
+            path = substr($0, length($1 $2 $3 $4 $5) + 6)
+            state[path] = $1
+            if (now == "-")
+                paths[++path_count] = path
+            exists["to", path] = (wanted != "-")
+        }
+
+        function value_in(values, record, name) {
+            return ((record, name) in values) ? values[record, name] "" : "none"
+        }
+
+        # Sets `from` and `to`. If LATER was made from the files that the node had under EARLIER, it knows their values
+        # best, because somebody may have edited them. It is also the only source if the node had no record.
+        function read_values(name,    earlier, later) {
+            later = value_in(after, "later", name)
+            earlier = knows_earlier_files ? value_in(before, "later", name) : value_in(after, "earlier", name)
+            from = (command == "undo") ? later : earlier
+            to = (command == "undo") ? earlier : later
+        }
+
+        function is_jar_of(name, path) {
+            return tolower(path) ~ ("(^|/)(lib|dropins)/" file[name])
+        }
+
+        # Returns the file names of the jar NAME on one SIDE of the change. The copies that the server has made count
+        # only if there is nothing else.
+        function list_jars(name, side,    i, jar, jars, copies) {
+            for (i = 1; i <= path_count; i++) {
+                if (!exists[side, paths[i]] || !is_jar_of(name, paths[i]))
+                    continue
+                jar = paths[i]
+                sub(/.*\//, "", jar)
+                if (jar ~ /_1[.]0[.]0[.]jar$/)
+                    copies = copies ", " jar
+                else
+                    jars = jars ", " jar
+            }
+            if (jars == "")
+                jars = copies
+            return (jars == "") ? "none" : substr(jars, 3)
+        }
+
+        # Returns true if the setting changes, and sets `from` and `to`. A value stays if its file does.
+        function changes(name,    path) {
+            if (kind[name] != "jar") {
+                read_values(name)
+                return from != to && (file[name] == "-" || (file[name] in state))
+            }
+            from = list_jars(name, "from")
+            to = list_jars(name, "to")
+            for (path in state)
+                if (is_jar_of(name, path))
+                    return 1
+            return 0
+        }
+
+        function is_own(value) { return value != "none" && value != "default" }
+        function is_number(value) { return value ~ /^-?[0-9]+$/ }
+        function is_in_scope(scope) { return index(scopes, " " scope " ") > 0 }
+
+        function is_triggered(trigger) {
+            if (trigger == "from-own")
+                return is_own(from)
+            if (trigger == "own-to-own")
+                return is_own(from) && is_own(to)
+            if (trigger == "lower")
+                return is_number(to) && (!is_number(from) || to + 0 < from + 0)
+            return trigger == "any" || trigger == ("to=" to)
+        }
+
+        # The fingerprint of a password has the cluster domain as its salt.
+        function describe(name) {
+            if (kind[name] == "password" && has_other_salt && is_own(from) && is_own(to))
+                return "cannot be compared, because the cluster domain changes"
+            if (kind[name] == "password" || kind[name] == "key" || from == to)
+                return "changes"
+            return from " -> " to
+        }
+
+        # Several databases can have the same setting, which is printed once.
+        function report(name, risk_name, text,    line) {
+            line = restart[name] " " risk_name " " label[name] ": " text
+            if (!is_printed[line]++)
+                print line
+        }
+
+        function report_change(name,    i) {
+            for (i = 1; i <= rule_count; i++) {
+                if (rule_name[i] == risk[name] && is_in_scope(rule_scope[i]) && is_triggered(rule_trigger[i])) {
+                    report(name, risk[name], describe(name) "    " rule_text[i])
+                    return
+                }
+            }
+            report(name, "-", describe(name))
+        }
+
+        # No record shows what somebody has put into a file by hand. If that can be a value whose loss is a risk on
+        # every node, reports that risk and returns true.
+        function report_edited_file(name,    i) {
+            if (!(file[name] in state) || state[file[name]] != "edited")
+                return 0
+            for (i = 1; i <= rule_count; i++) {
+                if (rule_name[i] == risk[name] && rule_scope[i] == "always") {
+                    report(name, risk[name], "may change, because " file[name] " was edited    " rule_text[i])
+                    return 1
+                }
+            }
+            return 0
+        }
+
+        END {
+            knows_earlier_files = id["earlier"] == "" ||
+                (follows == id["earlier"] && source["earlier"] != source["later"])
+            has_other_salt = !knows_earlier_files && domain["earlier"] != domain["later"]
+            for (n = 1; n <= name_count; n++)
+                if (!report_edited_file(names[n]) && changes(names[n]))
+                    report_change(names[n])
+        }' part=later "$2" part=earlier "$earlier_record" part=findings -
+}
+
+# Names each setting that `changes` changes, and objects to each risk. If ACCEPT_NAME is given, it stands for the names
+# of all risks. Sets `settings_restart` to the greatest RESTART of these settings, or clears it if none changes.
+review_settings() { # EARLIER LATER [ACCEPT_NAME]
+    settings_restart=
+    if ! changed_settings=$(print_changed_settings "$1" "$2"); then
+        fail unreadable "The settings in $2 could not be compared."
+    fi
+    if [ -z "$changed_settings" ]; then
+        return 0
+    fi
+    if [ "$command" = undo ]; then
+        say "This undo changes $node:"
+    else
+        say "This bundle changes $node:"
+    fi
+    while read -r restart risk text; do
+        case $restart:$settings_restart in
+        all:* | yes:no | *:) settings_restart=$restart ;;
         esac
+        if [ "$risk" = - ]; then
+            say "  $text"
+            continue
+        fi
+        risk=${3:-$risk}
+        if is_accepted "$risk"; then
+            say "  $text [$risk]"
+        else
+            object "$risk" "  $text"
+        fi
     done <<SETTINGS
-$(print_changed_settings "$1" "$2")
+$changed_settings
 SETTINGS
+}
+
+# Corrects `restart_need` and `changes_product` by the settings that change, which the sender of a zip cannot know. A
+# file that was edited can lose any value, so its replacement always needs the restart that the record names.
+find_restart_need() {
+    case $settings_restart:$restart_need in
+    all:*)
+        restart_need=all
+        changes_product=yes
+        ;;
+    yes:*)
+        changes_product=yes # The start command is in no file of the product.
+        ;;
+    no:yes)
+        if ! say "$changes" | grep -q '^edited '; then
+            restart_need=no
+        fi
+        ;;
+    esac
+}
+
+# Tells the user which restart the change needs. Call find_restart_note first.
+report_restart_need() {
+    if [ -z "$server" ] && [ "$restart_need" = all ] && has_run "$home"; then
+        say "$node is stopped. Stop all nodes before you start any."
+    elif [ -z "$server" ]; then
+        say "$node is stopped, and uses the change from its next start."
+    elif [ -z "$restart_note" ] || [ "$restart_note" = none ]; then
+        say "No restart is needed for this change."
+    elif [ "$restart_need" = all ]; then
+        say "All nodes must restart together. Stop all nodes before you start any."
+    else
+        say "$node must restart."
+    fi
 }
 
 # ---- Other things that the user must confirm -------------------------------------------------------------------------
@@ -462,10 +712,6 @@ object_to_edited_file() {
     fi
     object edited-file "$home/$path was edited, is missing, or is from another pack. If you accept that, a copy is" \
         "kept. To keep using the edits, ask for a bundle from a fresh copy of this node."
-    case $path in # The records do not show a key or a password that somebody has changed by hand.
-    */wso2carbon.jks) object key-change "$home/$path can have a key that the bundle does not know." ;;
-    */user-mgt.xml) object password-change "$home/$path can have another administrator's password." ;;
-    esac
 }
 
 # Reviews one change, for each_change. Sets `changes_product` if the file is one of the product.

@@ -24,6 +24,9 @@
 # is deleted. Either can be - for none. Sets `outcome`, with which later refusals say what has happened.
 apply_changes() { # NEW_BACKUP USED_BACKUP ID_AFTER_AN_UNDO
     each_change review_change
+    find_restart_need
+    find_restart_note "$3"
+    report_restart_need
     refuse_if_objected
     find_unit ''
     if [ -n "$is_check_only" ]; then
@@ -31,7 +34,6 @@ apply_changes() { # NEW_BACKUP USED_BACKUP ID_AFTER_AN_UNDO
         each_change print_change
         exit 1
     fi
-    find_restart_note "$3"
     umask 022
     if ! prepare_changes || ! commit_changes "$1" "$2"; then
         rm -rf "$work"

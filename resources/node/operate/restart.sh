@@ -35,6 +35,7 @@ undo_files() {
 restore_previous_files() {
     [ -n "$previous_backup" ] || return 0
     undo_target=$previous_backup
+    accepted_risks=$all_risks # A rollback needs no confirmation.
     undo_files >/dev/null || { print_error "the previous files could not be restored: undo the deployment" && exit 3; }
 }
 

@@ -4,7 +4,7 @@
 # user. Most of them are options.
 shared_variables='is_check_only is_forced removes_folder acquires_lock is_finished shows_members reports_message_keys wanted_owner
 undo_target input_size pack run_id run_by replaced_run seen_record deployment copied_index_id operation records home record
-backups state_folder server_home owner account become is_missing'
+backups state_folder server_home owner account become is_missing accepted_risks'
 
 read_flag() { # OPTION
     case $1 in
@@ -32,6 +32,7 @@ read_value() { # OPTION VALUE
     --deployment) deployment=$2 ;;
     --clone) copied_index_id=$2 ;;
     --operation) operation=$2 ;;
+    --accept) accepted_risks="$accepted_risks $2" ;;
     --record) records=$records$2$newline ;;
     *) return 1 ;;
     esac

@@ -31,11 +31,14 @@ find_backups() {
     done
 }
 
-# Runs the copy SCRIPT of node.sh, and returns its exit code. The user has confirmed the risks in the review. Each refusal is printed
-# as "refusal=ID" and "error=TEXT", without the advice to use --accept.
+# Runs the copy SCRIPT of node.sh, and returns its exit code. Each refusal is printed as "refusal=ID" and "error=TEXT", without the
+# advice to use --accept.
+#
+# The risks of settings are accepted only if the user has confirmed them, or for a check, which precedes the review. The other
+# refusals are always overridden, because the run has its own checks for them.
 run_node_script() { # SCRIPT ARGUMENT...
-    for risk in other-node older-bundle key-change password-change data-left-behind repository-change older-driver shared-driver \
-        removal ${is_forced:+edited-file}; do
+    for risk in $accepted_risks ${is_check_only:+$all_risks} other-node older-bundle older-driver shared-driver removal \
+        ${is_forced:+edited-file}; do
         set -- "$@" --accept "$risk"
     done
     [ "$2" = start ] || set -- "$@" --no-host-check # A run checks the host itself, if it is meant to.
@@ -46,6 +49,7 @@ run_node_script() { # SCRIPT ARGUMENT...
             id = substr($0, RSTART + 2, RLENGTH - 3); $0 = substr($0, 1, RSTART - 1)
             if (id == "not-accepted") next
             if (id == "edited-file") sub(/[.] If you accept .*/, "")
+            sub(/^ +/, "")
             sub(/[.]$/, "")
             print "refusal=" id
         }

@@ -476,6 +476,7 @@ private slots:
         qputenv(kDatabasePasswordVariable, "New-Secret");
         createAndUnzipBundle(node);
         QCOMPARE(installBundle(node).exitCode, 0);
+        createFile(home(node) + u"/repository/logs/wso2carbon.log"_s, "started");
         qunsetenv(kDatabasePasswordVariable);
         m_plan.cluster.failoverSeconds = 15;
         createAndUnzipBundle(node);
@@ -500,11 +501,12 @@ private slots:
         qputenv(kDatabasePasswordVariable, "New-Secret");
         createAndUnzipBundle(node);
         QCOMPARE(installBundle(node).exitCode, 0);
+        createFile(home(node) + u"/repository/logs/wso2carbon.log"_s, "started");
         qunsetenv(kDatabasePasswordVariable);
         qputenv(kSvnPasswordVariable, "New-Svn-Secret");
         createAndUnzipBundle(node);
         const CliRun run = installBundle(node);
-        QVERIFY2(run.exitCode == 2 && run.err.contains("[password-change]"), run.err.constData());
+        QVERIFY2(run.exitCode == 2 && run.err.contains("[service-password]"), run.err.constData());
     }
 
     void key_file_of_a_peer_is_copied_but_not_shown()

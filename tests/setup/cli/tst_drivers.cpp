@@ -217,6 +217,31 @@ private slots:
         verify(deploy(usesZip), ExitUsage, u"--accept older-driver"_s);
     }
 
+    void another_driver_needs_a_confirmation_on_a_node_that_has_run_data() { addWays(); }
+    void another_driver_needs_a_confirmation_on_a_node_that_has_run()
+    {
+        QFETCH(const bool, usesZip);
+        createPair();
+        addJar(u"node1"_s, kOldDriver);
+        verify(deploy(usesZip));
+        startServer();
+        createFile(u"node1/repository/logs/wso2carbon.log"_s, "started");
+        choose(kNewDriver);
+        if (usesZip)
+            verify(deploy(true), ExitUsage,
+                   u"JDBC driver: %1 -> %2 "_s.arg(kOldDriver, kNewDriver));
+        else
+            verify(run(u"deploy --local --node node1"_s), ExitUsage, u"--yes"_s);
+        QVERIFY(jarsOf().contains(kOldDriver));
+        verify(deploy(usesZip, usesZip ? u"--accept driver-change"_s : QString()));
+        QCOMPARE(jarsOf(), QStringList(kNewDriver));
+
+        verify(undo(), ExitUsage, u"JDBC driver: %1 -> %2 "_s.arg(kNewDriver, kOldDriver));
+        verify(run(u"undo --local"_s), ExitUsage, u"--yes"_s);
+        verify(run(u"undo --local --yes"_s));
+        QVERIFY(jarsOf().contains(kOldDriver) && !jarsOf().contains(kNewDriver));
+    }
+
     void driver_class_must_be_in_the_jar_of_the_folders()
     {
         createPair();

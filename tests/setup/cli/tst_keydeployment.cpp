@@ -217,6 +217,17 @@ private slots:
         verifyInstallationIsRefused("--accept key-change");
     }
 
+    void key_or_password_that_was_changed_by_hand_needs_its_own_confirmation()
+    {
+        QVERIFY_EXIT(installBundle(), 0);
+        createFile(home() + kKeystore, sampleKeystore(u"usage.jks"_s));
+        replaceInFile(home() + u"/repository/conf/user-mgt.xml"_s, ">administrator<", ">by-hand<");
+        useKeystore(u"own.jks"_s);
+        QVERIFY_EXIT(createBundles(), ExitDone);
+        verifyInstallationIsRefused(
+            "--accept password-change --accept key-change --accept edited-file");
+    }
+
     void key_and_admin_password_are_guarded_after_ten_deployments()
     {
         useKeystore(u"own.jks"_s);

@@ -16,6 +16,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <algorithm>
+
 #include <sched.h>
 #include <sys/mount.h>
 
@@ -47,6 +49,21 @@ done
 exec /bin/rm "$@"
 )sh";
 
+/// Wrappers for sha256sum, with which node.sh verifies the files of a change before it makes it.
+/// The first kills every process of the namespace. The second fails in the second folder, and notes
+/// a call in the first.
+const QByteArray kKilledVerification = R"sh(#!/bin/sh
+[ "${1:-}" != -c ] || kill -KILL -1
+exec /usr/bin/sha256sum "$@"
+)sh";
+const QByteArray kFailingVerification = R"sh(#!/bin/sh
+case ${1:-}:$PWD in
+-c:*receiver1) echo >>"${0%sha256sum}calls" ;;
+-c:*receiver2) exit 1 ;;
+esac
+exec /usr/bin/sha256sum "$@"
+)sh";
+
 } // namespace
 
 /// Runs `deploy --local` and `undo` on two folders, with kills and on real file systems that are
@@ -59,11 +76,14 @@ class TestLocalFaults : public QObject {
     ClusterPlan m_plan;
     QByteArray m_mountPoint;
     bool m_mayRemoveCluster = true;
+    bool m_answersYes = false;
 
     QString path(const QString &name) const { return m_folder->filePath(name); }
     QStringList arguments(const QString &command) const
     {
         QStringList words{command, test::samplePlanPath(m_folder->path()), u"--local"_s};
+        if (m_answersYes)
+            words.append(u"--yes"_s);
         return command == "undo"_L1 && m_mayRemoveCluster ? words << u"--accept=remove-cluster"_s
                                                           : words;
     }
@@ -104,6 +124,24 @@ class TestLocalFaults : public QObject {
         QVERIFY(QDir(m_plan.nodes.last().home).removeRecursively());
         QVERIFY_OK(
             writeFile(test::samplePlanPath(m_folder->path()), planToJson(m_plan), kPublicFileMode));
+    }
+
+    /// Deploys an administrator's password, and prepares its change, which is a risk in both
+    /// directions.
+    void prepareRiskyChange()
+    {
+        qputenv("DAS_SETUP_ADMIN_PASSWORD", "first-admin");
+        QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
+        qputenv("DAS_SETUP_ADMIN_PASSWORD", "second-admin");
+        m_mayRemoveCluster = false;
+        m_answersYes = true;
+    }
+    qsizetype countFoldersWithFirstPassword() const
+    {
+        return std::ranges::count_if(m_plan.nodes, [](const NodePlan &node) {
+            return readFile(node.home + u"/repository/conf/user-mgt.xml"_s)
+                ->contains("first-admin");
+        });
     }
 
     /// Runs `command`, and kills it with all its processes at the call `limit` of `program`.
@@ -149,6 +187,8 @@ private slots:
         m_plan = test::samplePlanWithHomes(m_folder->path(), {u"receiver1"_s, u"receiver2"_s});
         m_plan.spark = {};
         m_mayRemoveCluster = true;
+        m_answersYes = false;
+        qunsetenv("DAS_SETUP_ADMIN_PASSWORD");
         QVERIFY_OK(
             writeFile(test::samplePlanPath(m_folder->path()), planToJson(m_plan), kPublicFileMode));
     }
@@ -294,6 +334,27 @@ private slots:
             QCOMPARE(readFile(file).value(), previous);
         }
         QVERIFY(killCount >= m_plan.nodes.size());
+    }
+
+    void interrupted_undo_is_finished_without_another_confirmation()
+    {
+        prepareRiskyChange();
+        QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
+        // The undo is killed when it first verifies its copies, so no folder has changed yet.
+        QVERIFY(runWithWrapper(u"undo"_s, u"sha256sum"_s, kKilledVerification, {}));
+        QCOMPARE(countFoldersWithFirstPassword(), 0);
+        m_answersYes = false;
+        const test::CliRun nextRun = run(u"undo"_s);
+        QVERIFY2(nextRun.exitCode == ExitDone, (nextRun.out + nextRun.err).constData());
+        QCOMPARE(countFoldersWithFirstPassword(), 2);
+    }
+
+    void rollback_of_a_risky_change_needs_no_confirmation()
+    {
+        prepareRiskyChange();
+        QVERIFY(runWithWrapper(u"deploy"_s, u"sha256sum"_s, kFailingVerification, {}));
+        QVERIFY(QFile::exists(path(u"bin/calls"_s)));
+        QCOMPARE(countFoldersWithFirstPassword(), 2);
     }
 
     void full_disk_leaves_every_folder_unchanged_data()

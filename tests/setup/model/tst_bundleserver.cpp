@@ -151,8 +151,24 @@ private slots:
         VERIFY_RUN(run(u"status"_s), 0, "is running with these files");
         QCOMPARE(ownFile(u"starts"_s).count('\n'), 1);
 
-        m_fixture->changes.guardedSettings = {{u"time-zone"_s, u"-"_s, u"UTC"_s}};
-        VERIFY_RUN(installNewBundle(), 0, "What may be lost");
+        const auto changeSetting = [this](const QString &name, RestartNeed need) {
+            m_fixture->changes.files.first().after += '+';
+            m_fixture->changes.settings.append(
+                {.name = name, .after = u"on"_s, .label = name, .restartNeed = need});
+        };
+        changeSetting(u"harmless"_s, RestartNeed::None);
+        VERIFY_RUN(installNewBundle(), 0, "No restart is needed");
+        VERIFY_RUN(run(u"status"_s), 0, "is running with these files");
+        // The start command is such a setting, which changes no file of the product.
+        m_fixture->changes.settings.append(
+            {.name = u"start"_s, .after = u"on"_s, .label = u"Start"_s});
+        VERIFY_RUN(installNewBundle(), 0, "must restart");
+        VERIFY_RUN(run(u"status"_s), 1, "A restart is open");
+        VERIFY_RUN(run(u"undo"_s, {m_fixture->bundleId}), 0, "No restart is needed");
+        changeSetting(u"splitting"_s, RestartNeed::AllServersTogether);
+        m_fixture->regenerateBundle();
+        VERIFY_RUN(run(u"install"_s, {u"--check"_s}), 1, "All nodes must restart together");
+        VERIFY_RUN(installNewBundle(), 0, "All nodes must restart together");
         VERIFY_RUN(installNewBundle(), 0, "Stop all nodes before you start any");
         VERIFY_RUN(run(u"stop"_s), 0, "is stopped");
         VERIFY_RUN(run(u"status"_s), 1, "is stopped");

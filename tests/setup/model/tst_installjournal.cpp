@@ -1,3 +1,4 @@
+#include "setup/change/settingrisks.h"
 #include "support/bundlescriptfixture.h"
 #include "support/exhaustive.h"
 #include "support/resultmacros.h"
@@ -108,32 +109,127 @@ private slots:
         verifyInstallMustAccept(u"other-node"_s);
     }
 
-    void lasting_change_must_be_accepted_in_both_directions_data()
+    void risky_change_must_be_accepted_data()
     {
-        QTest::addColumn<QString>("setting");
-        QTest::addColumn<QString>("refusal");
-        QTest::newRow("key") << "key"
-                             << "key-change";
-        QTest::newRow("password") << "administrator"
-                                  << "password-change";
-        QTest::newRow("database") << "database.users"
-                                  << "data-left-behind";
-        QTest::newRow("repository") << "repository"
-                                    << "repository-change";
+        QTest::addColumn<QString>("risk");
+        QTest::addColumn<QStringList>("values");
+        QTest::addColumn<QString>("marker");
+        QTest::addColumn<QString>("askedBy");
+        const char *const log = "repository/logs/wso2carbon.log";
+        const char *const workingCopy = "repository/deployment/server/.svn/wc.db";
+        const char *const neither = "repository/other";
+        const auto addRow = [](QLatin1StringView risk, const char *values, const char *marker,
+                               const char *askedBy) {
+            QTest::addRow("%s, %s, %s", risk.data(), values, marker)
+                << QString(risk) << QString::fromLatin1(values).split(u' ')
+                << QString::fromLatin1(marker) << QString::fromLatin1(askedBy);
+        };
+        addRow(kKeyRisk, "first second", neither, "install undo");
+        addRow(kKeyRisk, "default first", neither, "undo");
+        addRow(kAdminPasswordRisk, "first second", neither, "install undo");
+        addRow(kAdminPasswordRisk, "default first", log, "undo");
+        addRow(kServicePasswordRisk, "first second", log, "install undo");
+        addRow(kServicePasswordRisk, "first second", neither, "");
+        addRow(kServicePasswordRisk, "none first", log, "");
+        addRow(kPurgingRisk, "forever 30", log, "install");
+        addRow(kPurgingRisk, "9 10", log, "undo");
+        addRow(kPurgingRisk, "forever 30", neither, "");
+        addRow(kDataLeftBehindRisk, "first second", log, "install undo");
+        addRow(kDataLeftBehindRisk, "none first", log, "undo");
+        addRow(kDataLeftBehindRisk, "first second", neither, "");
+        addRow(kRegistryLossRisk, "virtual replace", log, "install");
+        addRow(kRepositoryRisk, "first second", workingCopy, "install undo");
+        addRow(kRepositoryRisk, "first none", workingCopy, "");
+        addRow(kRepositoryRisk, "first second", log, "");
+        addRow(kTimeZoneRisk, "none UTC", log, "install undo");
     }
-    void lasting_change_must_be_accepted_in_both_directions()
+    void risky_change_must_be_accepted()
     {
-        QFETCH(const QString, setting);
-        QFETCH(const QString, refusal);
-        createOwnFile(u"repository/logs/wso2carbon.log"_s, {});
-        createOwnFile(u"repository/deployment/server/.svn/wc.db"_s, {});
-        m_fixture->changes.guardedSettings = {{setting, u"-"_s, u"first"_s}};
-        installChanges(1, 2);
-        m_fixture->changes.guardedSettings = {{setting, u"-"_s, u"second"_s}};
+        QFETCH(const QString, risk);
+        QFETCH(const QStringList, values);
+        QFETCH(const QString, marker);
+        QFETCH(const QString, askedBy);
+        // The script cannot know this setting. Only the record describes it.
+        RecordedSetting setting{u"colour"_s, values[0], values[0], u"Colour"_s};
+        setting.risk = risk;
+        m_fixture->changes.settings = {setting};
+        installChanges(1, 1);
+        createOwnFile(marker, {});
+        // As in a zip from the product pack, the bundle does not know the node's value.
+        m_fixture->changes.settings[0].before = kNoSettingValue;
+        m_fixture->changes.settings[0].after = setting.after = values[1];
         regenerateBundleWithNewConfig();
-        verifyInstallMustAccept(refusal);
-        VERIFY_RUN(undo(), 2, u'[' + refusal + u']');
-        VERIFY_RUN(undo({u"--accept"_s, refusal}), 0, m_fixture->carbonXmlPath);
+        for (const QString &command : {u"install"_s, u"undo"_s}) {
+            QStringList options(command == "undo"_L1 ? 1 : 0, m_fixture->bundleId);
+            const QString line = u"  Colour: %1 -> %2"_s.arg(setting.before, setting.after);
+            const bool asks = askedBy.contains(command);
+            if (asks) {
+                const FolderSnapshot before = productFiles();
+                VERIFY_RUN(run(command, options), 2, u"with: --accept %1 ["_s.arg(risk));
+                QCOMPARE(test::firstDifference(productFiles(), before), QString());
+                options += {u"--accept"_s, risk};
+            }
+            VERIFY_RUN(run(command, options), 0, line + (asks ? u"    "_s : u"\n"_s));
+            // The review of a run must foresee the question. It does not know the working copy.
+            if (asks || risk != kRepositoryRisk)
+                QCOMPARE(findSettingRisks({setting}, {}, marker.endsWith(".log"_L1)),
+                         QStringList(asks ? 1 : 0, risk));
+            std::swap(setting.before, setting.after);
+        }
+    }
+
+    void bundle_knows_the_earlier_values_of_a_node_without_a_record_or_of_a_fresh_copy()
+    {
+        QList<RecordedSetting> &settings = m_fixture->changes.settings;
+        settings = {{u"colour"_s, u"red"_s, u"green"_s, u"Colour"_s}};
+        m_fixture->regenerateBundle();
+        VERIFY_RUN(install(), 0, "Colour: red -> green\n");
+        const QString firstId = m_fixture->bundleId;
+
+        settings = {{u"colour"_s, u"edited"_s, u"blue"_s, u"Colour"_s}};
+        m_fixture->changes.followedDeployment = firstId;
+        regenerateBundleWithNewConfig();
+        VERIFY_RUN(install(), 0, "Colour: edited -> blue\n");
+        const QString secondId = m_fixture->bundleId;
+
+        settings = {{u"colour"_s, u"edited"_s, u"edited"_s, u"Colour"_s}}; // The copy is outdated.
+        m_fixture->regenerateBundle();
+        VERIFY_RUN(install(), 0, "Colour: blue -> edited\n");
+        VERIFY_RUN(undo(), 0, "Colour: edited -> blue\n");
+
+        settings.clear();
+        m_fixture->regenerateBundle();
+        VERIFY_RUN(install(), 0, "Colour: blue -> none\n");
+        VERIFY_RUN(undo(), 0, "Colour: none -> blue\n");
+        VERIFY_RUN(run(u"undo"_s, {secondId}), 0, "Colour: blue -> edited\n");
+        VERIFY_RUN(run(u"undo"_s, {firstId}), 2, "Colour: green -> red\n");
+    }
+
+    void edited_file_may_have_a_key_that_no_record_shows()
+    {
+        m_fixture->changes.settings = {{u"key"_s, kDefaultSettingValue, kDefaultSettingValue,
+                                        u"Key"_s, RecordedSetting::Kind::Key,
+                                        RestartNeed::ThisServer, kKeyRisk,
+                                        m_fixture->carbonXmlPath}};
+        installChanges(1, 1);
+        createOwnFile(m_fixture->carbonXmlPath, "by hand");
+        regenerateBundleWithNewConfig();
+        VERIFY_RUN(run(u"install"_s, {u"--accept"_s, u"edited-file"_s}), 2,
+                   "with: --accept key-change [");
+        QCOMPARE(carbonXml(), "by hand");
+    }
+
+    void run_passes_on_only_the_risks_that_the_user_has_confirmed()
+    {
+        RecordedSetting setting{u"key"_s, u"first"_s, u"second"_s, u"Key"_s};
+        setting.risk = kKeyRisk;
+        m_fixture->changes.settings = {setting};
+        m_fixture->isRunByDasSetup = true;
+        QCOMPARE(run(u"install"_s, {u"--check"_s}).exitCode, 1);
+        VERIFY_RUN(run(u"install"_s, {u"--accept"_s, kPurgingRisk}), 2, "refusal=key-change");
+        QCOMPARE(carbonXml(), "stock\n");
+        QCOMPARE(run(u"install"_s, {u"--accept"_s, kKeyRisk}).exitCode, 0);
+        QCOMPARE(carbonXml(), "changed\n");
     }
 
     void no_option_replaces_a_file_of_secure_vault_with_a_plain_one()

@@ -54,7 +54,8 @@ private slots:
         static const QRegularExpression comment(u"(?m)(^| )# .*"_s);
         static const QRegularExpression call(
             u"(?m)(?:^|[|&;{()]) *(?:refuse|fail|fail_with_log|object|end_with \\d|result \\S+) (.*)"_s);
-        static const QRegularExpression arguments(u"^([a-z]+(-[a-z]+)* \"|\"\\$@\")"_s);
+        // The record has the ID of a risk.
+        static const QRegularExpression arguments(u"^([a-z]+(-[a-z]+)* \"|\"\\$(@|risk)\")"_s);
         const QString code = QString::fromUtf8(shellFiles(nodeScriptPaths())).remove(comment);
         int callCount = 0;
         for (const QRegularExpressionMatch &match : call.globalMatch(code)) {
