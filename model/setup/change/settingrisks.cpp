@@ -17,6 +17,9 @@ constexpr RiskRule kRiskRules[]{
     {kKeyRisk, RiskTrigger::FromOwn, RiskScope::Always,
      "The node loses its own key, and cannot read what was encrypted with it. Publishers must "
      "trust the new certificate before any node restarts."_L1},
+    {kKeyRisk, RiskTrigger::AnyChange, RiskScope::HasRun,
+     "Passwords that were encrypted with WSO2's default key must be entered again. Publishers must "
+     "trust the new certificate before any node restarts."_L1},
     {kAdminPasswordRisk, RiskTrigger::FromOwn, RiskScope::Always,
      "The user database keeps its own password. Make sure that the new one is valid there."_L1},
     {kServicePasswordRisk, RiskTrigger::OwnToOwn, RiskScope::HasRun,

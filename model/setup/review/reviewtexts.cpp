@@ -25,6 +25,19 @@ QString describePurging(const Review &review)
     return sentences.join(u' ');
 }
 
+/// Returns what must be done about another key, if the nodes get one (facts: vault, new key).
+QString describeKeyChange(const Review &review)
+{
+    // An undo has Risk::KeyChange also for a certificate that was only renewed.
+    if (review.kind == DeploymentKind::Undo ? !review.settingRisks.contains(kKeyRisk)
+                                            : !review.risks.contains(Risk::KeyChange))
+        return {};
+    return Text::tr("The nodes get another key. All publishers must trust its certificate before "
+                    "any node restarts, or they send no events. Passwords that the servers have "
+                    "encrypted with the present key must be entered again. The page \"The "
+                    "cluster's key pair\" of the guide has the steps.");
+}
+
 /// Returns what an undo may lose where a deployment has a Risk or a refusal.
 QStringList describeLossesOfUndo(const Review &review)
 {
@@ -322,8 +335,9 @@ QStringList Review::describeChangesBesidesSettings() const
 
 QStringList Review::losses() const
 {
-    QStringList paragraphs{describePurging(*this), eventLossWarning, changedHomeWarning,
-                           timeZoneWarning, replacementWarnings.join(u' ')};
+    QStringList paragraphs{describePurging(*this), describeKeyChange(*this),
+                           eventLossWarning,       changedHomeWarning,
+                           timeZoneWarning,        replacementWarnings.join(u' ')};
     paragraphs.removeAll(QString());
     return paragraphs + describeLossesOfUndo(*this) + describeOverwrittenEdits();
 }

@@ -71,6 +71,25 @@ private slots:
         QVERIFY2(!review.contains("password changes"), review.constData());
         verifyNodes();
     }
+
+    void first_own_key_of_running_servers_is_announced_and_confirmed()
+    {
+        DAS_RUN_STEP(createCluster(true, kSamplePackProductId));
+        test::addSampleKeystore(m_plan, m_pair->folder.path());
+        m_passwords[kKeystorePasswordName] = QString::fromLatin1(test::kSampleKeystorePassword);
+        savePasswords();
+        const QString keystore = keystorePath(m_plan.nodes.first());
+        const test::CliRun refused = run(Person::Author, u"deploy --yes"_s);
+        const qsizetype warning = refused.err.indexOf(
+            "All publishers must trust its certificate before any node restarts");
+        QVERIFY2(refused.exitCode == ExitUsage && warning >= 0 &&
+                     warning < refused.err.indexOf("--accept key-change"),
+                 refused.err.constData());
+        QCOMPARE(readFile(keystore).value_or(QByteArray()), m_keystore);
+        const test::CliRun accepted = run(Person::Author, u"deploy --accept key-change --yes"_s);
+        QVERIFY2(accepted.exitCode == ExitDone, (accepted.err + accepted.out).constData());
+        QCOMPARE_NE(readFile(keystore).value(), m_keystore);
+    }
 };
 
 const test::Registration<TestDeployAsReviewed> registration;

@@ -217,6 +217,32 @@ private slots:
         verifyInstallationIsRefused("--accept key-change");
     }
 
+    void first_own_key_of_a_node_that_has_run_is_a_change_of_key_data()
+    {
+        QTest::addColumn<bool>("usesZip");
+        QTest::newRow("folder") << false;
+        QTest::newRow("zip") << true;
+    }
+    void first_own_key_of_a_node_that_has_run_is_a_change_of_key()
+    {
+        QFETCH(const bool, usesZip);
+        const auto deploy = [&](const QString &options) {
+            return usesZip ? installBundle(options) : run(u"deploy --local --yes"_s + options);
+        };
+        QVERIFY_EXIT(deploy({}), 0);
+        createFile(home() + u"/repository/logs/wso2carbon.log"_s, "started");
+        useKeystore(u"usage.jks"_s);
+        if (usesZip)
+            QVERIFY(createBundlesElsewhere().err.contains("install with --accept key-change"));
+        const CliRun refused = deploy({});
+        QVERIFY2(refused.exitCode == 2 && refused.err.contains("--accept key-change") &&
+                     refused.err.contains("before any node restarts"),
+                 refused.err.constData());
+        QCOMPARE(fileContent(home() + kKeystore), sampleKeystore(u"stock.jks"_s));
+        QVERIFY_EXIT(deploy(u" --accept key-change"_s), 0);
+        verifyNodeUsesKeystore(u"usage.jks"_s);
+    }
+
     void key_or_password_that_was_changed_by_hand_needs_its_own_confirmation()
     {
         QVERIFY_EXIT(installBundle(), 0);
@@ -363,13 +389,17 @@ private slots:
         QCOMPARE(fileContent(home() + kKeystore), sampleKeystore(u"stock.jks"_s));
         useKeystore(u"usage.jks"_s);
         takeCopies();
+        // The sender cannot see in a copy whether the node has run.
+        QVERIFY(createBundles().err.contains("use --accept key-change"));
+        QVERIFY_EXIT(createBundles(u" --accept key-change"_s), ExitDone);
         createFile(home() + kTruststore, sampleKeystore(u"own.jks"_s));
-        QVERIFY(installBundle().err.contains("client-truststore.jks was edited"));
+        QVERIFY(installCreatedBundle().err.contains("client-truststore.jks was edited"));
         createFile(home() + kTruststore, sampleKeystore(u"trust.jks"_s));
-        QVERIFY_EXIT(installBundle(), 0);
+        QVERIFY_EXIT(installCreatedBundle(), 0);
         verifyNodeUsesKeystore(u"usage.jks"_s);
         takeCopies();
-        const CliRun repetition = installBundle();
+        QVERIFY_EXIT(createBundles(u" --accept key-change"_s), ExitDone); // The peer lacks the key.
+        const CliRun repetition = installCreatedBundle();
         QVERIFY2(repetition.exitCode == 0 && !repetition.out.contains(".jks"),
                  (repetition.out + repetition.err).constData());
     }

@@ -126,6 +126,7 @@ private slots:
         };
         addRow(kKeyRisk, "first second", neither, "install undo");
         addRow(kKeyRisk, "default first", neither, "undo");
+        addRow(kKeyRisk, "default first", log, "install undo");
         addRow(kAdminPasswordRisk, "first second", neither, "install undo");
         addRow(kAdminPasswordRisk, "default first", log, "undo");
         addRow(kServicePasswordRisk, "first second", log, "install undo");
