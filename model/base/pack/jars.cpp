@@ -109,12 +109,14 @@ QStringList findLocalJars(const JarSearchPaths &searchPaths)
 
 } // namespace
 
+QString jarNameWithoutVersion(const QString &path)
+{
+    static const QRegularExpression version(u"([-_][0-9].*|\\.jar)\\z"_s);
+    return path.section(u'/', -1).remove(version);
+}
+
 QList<JarDownloadInfo> missingSvnJars(const QStringList &jars)
 {
-    const auto jarNameWithoutVersion = [](const QString &path) {
-        static const QRegularExpression version(u"([-_][0-9].*|\\.jar)\\z"_s);
-        return path.section(u'/', -1).remove(version);
-    };
     QList<JarDownloadInfo> missingSvnLibraries;
     if (std::ranges::none_of(jars, isSvnKitBundle))
         missingSvnLibraries = {kSvnKitMavenJars.begin(), kSvnKitMavenJars.end()};

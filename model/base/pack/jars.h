@@ -56,6 +56,9 @@ inline constexpr JarDownloadInfo kTrileadSshJar{
     "b87252c3ff5c52c2e4582d95fd2e97089c0e489aee06790226a822fbf56de9a7"_L1,
     "https://svnkit.com/download.php"_L1};
 
+/// Returns the file name of the jar at `path` without its version and ending, such as "svnkit-all".
+QString jarNameWithoutVersion(const QString &path);
+
 /// Returns the SVN client libraries that are missing from `jars`, a list of paths or file names.
 /// Any version of a library is accepted.
 QList<JarDownloadInfo> missingSvnJars(const QStringList &jars);

@@ -59,6 +59,47 @@ void replaceDrivers(const ProductProfile &profile, const QString &path, QStringL
                              .arg(name, oneLine(installed.join(u", "_s))));
 }
 
+/// Returns one version of each SVN client library of `plan`, preferably a chosen one.
+QList<NodeLibrary> plannedSvnLibraries(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    static const QRegularExpression separator(u"[^a-z0-9]"_s);
+    if (plan.deploymentSync.kind != DeploymentSyncKind::Svn)
+        return {};
+    QMap<QString, NodeLibrary> libraries;
+    for (const QString &jar : plan.deploymentSync.clientJars) {
+        const QString id = jarNameWithoutVersion(jar).toLower().replace(separator, u"-"_s);
+        const QString &folder =
+            isSvnKitBundle(jar) ? profile.osgiBundleFolder : profile.driverFolder;
+        // The OSGi bundle that a server makes of a jar has underscores in its name.
+        const QString pattern =
+            QString(id).replace(u'-', u"[^a-z0-9]"_s) + u"([-_][0-9][^/]*)?[.]jar$"_s;
+        if (!libraries.value(id).isChosen)
+            libraries[id] = {id, u"SVN client library %1"_s.arg(id), pattern,
+                             folder + u'/' + jar.section(u'/', -1), !isInDownloadFolder(jar)};
+    }
+    return libraries.values();
+}
+
+void keepOneVersionOfSvnLibraries(const ProductProfile &profile, const ClusterPlan &plan,
+                                  const QStringList &installedJars, const PackSource &files,
+                                  ChangeSet &changes)
+{
+    const QStringList newJars = addedJars(profile, changes);
+    for (NodeLibrary &library : plannedSvnLibraries(profile, plan)) {
+        const QRegularExpression versions(u'/' + library.pattern,
+                                          QRegularExpression::CaseInsensitiveOption);
+        const QStringList installed = installedJars.filter(versions);
+        const bool keepsInstalled = !library.isChosen && !installed.isEmpty();
+        dropAddedDrivers(changes, newJars.filter(versions),
+                         keepsInstalled ? QString() : library.path);
+        if (keepsInstalled)
+            library.path = installed.first();
+        else
+            replaceDrivers(profile, library.path, installed, files, changes);
+        changes.drivers.libraries.append(library);
+    }
+}
+
 } // namespace
 
 void keepOneVersionOfLibraries(const ProductProfile &profile, const ClusterPlan &plan,
@@ -87,6 +128,7 @@ void keepOneVersionOfLibraries(const ProductProfile &profile, const ClusterPlan 
         changes.drivers.libraries.append(
             {type.name, u"JDBC driver"_s, driverJarPattern(type), path, !chosen.isEmpty()});
     }
+    keepOneVersionOfSvnLibraries(profile, plan, installedJars, files, changes);
 }
 
 } // namespace das

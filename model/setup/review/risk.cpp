@@ -47,19 +47,21 @@ RiskTexts riskTexts(Risk risk)
                 Text::tr("Leave the data in the old databases?"),
                 Text::tr("Leave the data in the old databases")};
     case Risk::OlderDriver:
-        return {u"older-driver"_s,
-                Text::tr("The plan's JDBC driver replaces one that is newer, or whose version "
-                         "cannot be compared with it. An older driver may be unable to connect. To "
-                         "keep the driver of the nodes, remove the jar from the plan."),
-                Text::tr("Replace the driver with one that may be older?"),
-                Text::tr("Replace the driver with one that may be older")};
+        return {
+            u"older-driver"_s,
+            Text::tr("The plan's JDBC driver or SVN client library replaces one that is newer, "
+                     "or whose version cannot be compared with it. An older jar may be unable "
+                     "to connect. To keep the jar of the nodes, remove the other from the plan."),
+            Text::tr("Replace the jar with one that may be older?"),
+            Text::tr("Replace the jar with one that may be older")};
     case Risk::SharedDriver:
-        return {u"shared-driver"_s,
-                Text::tr("The plan's JDBC driver replaces one that all servers of Enterprise "
-                         "Integrator in that folder share. Restart the others too, if they use it. "
-                         "To keep the driver, remove the jar from the plan."),
-                Text::tr("Replace the driver for the other servers too?"),
-                Text::tr("Replace the driver for the other servers too")};
+        return {
+            u"shared-driver"_s,
+            Text::tr("The plan's JDBC driver or SVN client library replaces one that all "
+                     "servers of Enterprise Integrator in that folder share. Restart the others "
+                     "too, if they use it. To keep the jar, remove the other from the plan."),
+            Text::tr("Replace the jar for the other servers too?"),
+            Text::tr("Replace the jar for the other servers too")};
     case Risk::RemoveCluster:
         return {
             u"remove-cluster"_s,

@@ -242,6 +242,43 @@ private slots:
         QVERIFY(jarsOf().contains(kOldDriver) && !jarsOf().contains(kNewDriver));
     }
 
+    void chosen_svn_libraries_replace_the_other_versions_data() { addWays(); }
+    void chosen_svn_libraries_replace_the_other_versions()
+    {
+        QFETCH(const bool, usesZip);
+        qputenv(kSvnPasswordVariable, "secret");
+        createPair();
+        m_plan.deploymentSync =
+            samplePlan(Pattern::FullyDistributed, m_plan.product).deploymentSync;
+        m_plan.deploymentSync.autoCommitNodeId = u"node1"_s;
+        const auto useJars = [this](const QStringList &names, const QString &folder) {
+            m_plan.deploymentSync.clientJars.clear();
+            for (const QString &name : names) {
+                createFile(folder + u'/' + name, name.toUtf8());
+                m_plan.deploymentSync.clientJars.append(path(folder + u'/' + name));
+            }
+        };
+        const QStringList older{u"trilead-ssh2-1.0.0-build215.jar"_s,
+                                u"svnkit-all-1.8.7.wso2v1.jar"_s};
+        const QStringList newer{u"trilead-ssh2-1.0.0-build222.jar"_s,
+                                u"svnkit-all-1.8.13.wso2v1.jar"_s};
+        useJars(older, u"chosen"_s);
+        verify(deploy(usesZip));
+        startServer();
+        const QStringList before = jarsOf();
+
+        useJars(newer, u"das-setup/jars"_s); // Downloaded jars replace nothing.
+        verify(deploy(usesZip));
+        QCOMPARE(jarsOf(), before);
+        useJars(newer, u"chosen"_s);
+        verify(deploy(usesZip), ExitDone, older.first());
+        QCOMPARE(jarsOf(), newer);
+        useJars(older, u"chosen"_s);
+        verify(deploy(usesZip), ExitUsage, u"--accept older-driver"_s);
+        verify(undo());
+        QCOMPARE(jarsOf(), before);
+    }
+
     void driver_class_must_be_in_the_jar_of_the_folders()
     {
         createPair();
