@@ -19,11 +19,12 @@ struct Values {
     QString user; ///< The database user.
     QString password;
     QByteArray keystore;
+    QString databasePassword;
 
     QString text() const
     {
-        return u"days %1, heap %2, user %3, password %4, key %5"_s.arg(
-            days, heapSize, user, password, QString::number(qChecksum(keystore)));
+        return u"days %1, heap %2, user %3, password %4, key %5, database password %6"_s.arg(
+            days, heapSize, user, password, QString::number(qChecksum(keystore)), databasePassword);
     }
 };
 
@@ -43,7 +44,9 @@ inline Values readValues(const QString &home)
             captured(home + u"/bin/wso2server.sh"_s, uR"(-Xmx(\w+))"_s),
             captured(conf + u"datasources/master-datasources.xml"_s, uR"(<username>(user\d+)<)"_s),
             captured(conf + u"user-mgt.xml"_s, u"<AdminUser>.*?<Password>([^<]*)"_s),
-            readFile(home + kKeystore).value_or(QByteArray())};
+            readFile(home + kKeystore).value_or(QByteArray()),
+            captured(conf + u"datasources/master-datasources.xml"_s,
+                     uR"(<username>user\d+</username>\s*<password>([^<]*))"_s)};
 }
 
 /// Returns the ID of the bundle in `folder`, or an empty string.

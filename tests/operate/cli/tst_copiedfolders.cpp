@@ -161,7 +161,7 @@ private slots:
         const QString secretsFile = m_pair->path(u"current.json"_s);
         QVERIFY_OK(
             writeFile(secretsFile, R"({"admin.password": "second-secret"})", kPrivateFileMode));
-        verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--secrets"_s, secretsFile}));
+        verify(m_pair->run(u"deploy"_s, {u"--local"_s, u"--yes"_s, u"--secrets"_s, secretsFile}));
         for (const QString &node : {u"node1"_s, u"node2"_s})
             QVERIFY(m_pair->file(u"user-mgt.xml"_s, node).contains("second-secret"));
         QVERIFY(!m_pair->deploy().err.contains("--secrets"));

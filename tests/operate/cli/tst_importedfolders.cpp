@@ -212,7 +212,8 @@ private slots:
         QCOMPARE(pair.deploy().exitCode, int(ExitDone));
         QVERIFY(pair.file(kUserManagementXml).contains("<Password>theirs<"));
         qputenv(kAdminPasswordVariable, kPassword);
-        QVERIFY(pair.deploy().err.contains("management console"));
+        QVERIFY(
+            pair.run(u"deploy"_s, {u"--local"_s, u"--yes"_s}).err.contains("management console"));
         QVERIFY(pair.file(kUserManagementXml).contains(kPasswordElement));
     }
 

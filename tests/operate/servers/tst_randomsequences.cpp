@@ -22,6 +22,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include <unistd.h>
 
@@ -75,12 +76,53 @@ QStringList changedSecrets(const Values &before, const Values &after)
     return names;
 }
 
+/// Returns the further refusals that the change must cause on a node that has run.
+QStringList risksAfterAStart(const Values &before, const Values &after)
+{
+    QStringList names;
+    if (!after.days.isEmpty() &&
+        (before.days.isEmpty() || after.days.toInt() < before.days.toInt()))
+        names.append(u"purging"_s);
+    if (!before.databasePassword.isEmpty() && before.databasePassword != after.databasePassword)
+        names.append(u"service-password"_s);
+    return names;
+}
+
+/// One of the values that the test varies, in a change from one state to another.
+struct ValueChange {
+    QByteArray label;    ///< The label that node.sh prints.
+    QByteArray inReview; ///< A text of the review of DAS Setup.
+    QString before;
+    QString after;
+    bool isSecret = false;
+};
+
+QList<ValueChange> valueChanges(const Values &before, const Values &after)
+{
+    const auto valueOr = [](const QString &value, const QString &word) {
+        return value.isEmpty() ? word : value;
+    };
+    return {{"Days to keep events", "Days to keep events", valueOr(before.days, u"forever"_s),
+             valueOr(after.days, u"forever"_s)},
+            {"Heap size", "Heap size", before.heapSize, after.heapSize},
+            {"Database user", "Database user", valueOr(before.user, u"none"_s),
+             valueOr(after.user, u"none"_s)},
+            {"Database password", "The database password changes.", before.databasePassword,
+             after.databasePassword, true},
+            {"Administrator's password", "The administrator's password changes.", before.password,
+             after.password, true},
+            {"Key", "The nodes get another key.", QString::fromLatin1(before.keystore.toHex()),
+             QString::fromLatin1(after.keystore.toHex()), true}};
+}
+
 } // namespace
 
 /// Mixes all ways to change a pair of nodes at random. The test keeps its own list of what each
-/// node has had, from which it predicts every refusal, and the files after every step.
+/// node has had, from which it predicts every refusal, the settings that each command names, and
+/// the files after every step. A node installs any of the sets of zips, and so skips others.
 ///
 /// Alice has all passwords and the keystore. Bob has her plan, the pack and the database password.
+/// Carol has all that Alice has, but still the database password before its last change.
 class TestRandomSequences : public QObject {
     Q_OBJECT
 
@@ -94,6 +136,9 @@ class TestRandomSequences : public QObject {
     Installation m_pack;
     QStringList m_log; ///< The steps so far, and the output of the last command.
     QByteArray m_output;
+    QByteArray m_databasePassword;
+    QByteArray m_outdatedPassword;
+    bool m_answersYes = true;
 
     bool hasChance(int oneIn) { return m_random.bounded(oneIn) == 0; }
     size_t chooseNode() { return size_t(m_random.bounded(2)); }
@@ -106,10 +151,25 @@ class TestRandomSequences : public QObject {
     {
         return m_histories[index].isEmpty() ? m_pack : m_histories[index].last();
     }
+    bool hasInstalled(size_t index, const QString &id) const
+    {
+        return std::ranges::count(m_histories[index], id, &Installation::id) > 0;
+    }
+    QString logPath(size_t index) const
+    {
+        return node(index).home + u"/repository/logs/wso2carbon.log"_s;
+    }
+    bool hasRun(size_t index) const { return QFile::exists(logPath(index)); }
     bool hasRunAndWasRemoved(size_t index) const
     {
-        return m_histories[index].isEmpty() &&
-               QFile::exists(node(index).home + u"/repository/logs/wso2carbon.log"_s);
+        return m_histories[index].isEmpty() && hasRun(index);
+    }
+    /// Returns the names of the refusals that node.sh must give for `values` on a configured node.
+    QStringList risksOf(size_t index, const Values &values) const
+    {
+        const Values &before = current(index).values;
+        return changedSecrets(before, values) +
+               (hasRun(index) ? risksAfterAStart(before, values) : QStringList());
     }
     ClusterPlan readPlan() const
     {
@@ -126,8 +186,11 @@ class TestRandomSequences : public QObject {
         const int days = plan.eventStore.eventRetentionDays;
         const QString heapSize = plan.nodes[qsizetype(index)].heapSize;
         return {days == 0 ? QString() : QString::number(days),
-                heapSize.isEmpty() ? m_pack.values.heapSize : heapSize, plan.connection().user,
-                savedPassword(), test::sampleKeystore(plan.security.keystore)};
+                heapSize.isEmpty() ? m_pack.values.heapSize : heapSize,
+                plan.connection().user,
+                savedPassword(),
+                test::sampleKeystore(plan.security.keystore),
+                qEnvironmentVariable(kDatabasePasswordVariable)};
     }
 
     test::CliRun runProgram(const QString &command, const QString &plan, const QStringList &options)
@@ -208,6 +271,53 @@ class TestRandomSequences : public QObject {
         whenDone();
     }
 
+    /// Verifies that node.sh has named exactly the values that differ on the node in `after`.
+    void verifyNamedByScript(size_t index, const Values &after) const
+    {
+        for (const ValueChange &change : valueChanges(current(index).values, after)) {
+            const QByteArray start = "  " + change.label + ": ";
+            const QString values =
+                change.isSecret ? u"changes"_s : change.before + u" -> "_s + change.after;
+            QVERIFY2(change.before == change.after ? !m_output.contains(start)
+                                                   : m_output.contains(start + values.toUtf8()),
+                     change.label.constData());
+        }
+    }
+
+    /// Verifies that a review has named each value that differs on the node in `after`.
+    void verifyNamedByReview(size_t index, const Values &after) const
+    {
+        for (const ValueChange &change : valueChanges(current(index).values, after))
+            QVERIFY2(change.before == change.after || m_output.contains(change.inReview),
+                     change.inReview.constData());
+    }
+
+    /// Like runWithRisks(), for a command of DAS Setup that gives the nodes `values`. Only a node
+    /// that is configured before and afterwards has values. The risks of their settings, except for
+    /// the key, are confirmed with --yes.
+    void runWithReview(const Command &command, const QStringList &risks,
+                       const QMap<size_t, Values> &values, const std::function<void()> &whenDone)
+    {
+        QStringList questions;
+        for (const auto &[index, after] : values.asKeyValueRange())
+            questions += risksOf(index, after);
+        questions.removeAll(u"key-change"_s);
+        if (!questions.isEmpty()) {
+            m_log.last() += u", needs --yes for: "_s + questions.join(u' ');
+            QStringList options;
+            for (const QString &risk : risks)
+                options += {u"--accept"_s, risk};
+            m_answersYes = false;
+            verifyRefusal([&](const QStringList & /*none*/) { return command(options); }, "--yes");
+            m_answersYes = true;
+        }
+        runWithRisks(command, risks, [&] {
+            for (const auto &[index, after] : values.asKeyValueRange())
+                verifyNamedByReview(index, after);
+            whenDone();
+        });
+    }
+
     void recordInstallation(size_t index, const QString &id, const Values &values)
     {
         QList<Installation> &history = m_histories[index];
@@ -235,7 +345,7 @@ class TestRandomSequences : public QObject {
     {
         ClusterPlan plan = readPlan();
         const QString number = QString::number(m_log.size());
-        switch (m_random.bounded(7)) {
+        switch (m_random.bounded(8)) {
         case 0:
             QVERIFY_OK(saveSecretForPlan(m_cluster.path(kAlice), kAdminPasswordName,
                                          u"Passw0rd-"_s + number));
@@ -252,9 +362,13 @@ class TestRandomSequences : public QObject {
             plan.nodes[0].heapSize =
                 plan.nodes[0].heapSize.isEmpty() ? number + u"000m"_s : QString();
             break;
+        case 5:
+            m_outdatedPassword =
+                std::exchange(m_databasePassword, "db-Passw0rd-" + number.toUtf8());
+            qputenv(kDatabasePasswordVariable, m_databasePassword);
+            break;
         default:
-            plan.eventStore.eventRetentionDays =
-                plan.eventStore.eventRetentionDays == 0 ? int(m_log.size()) : 0;
+            plan.eventStore.eventRetentionDays = hasChance(3) ? 0 : m_random.bounded(1, 200);
         }
         m_cluster.createFile(kAlice, planToJson(plan));
         m_log.last() += u" with "_s + plannedValues(0).text();
@@ -285,14 +399,22 @@ class TestRandomSequences : public QObject {
         m_log.append(u"create set %1"_s.arg(m_sets.size()));
         if (!m_sets.isEmpty())
             changePlan();
-        QCOMPARE(runProgram(u"bundle"_s, kAlice, {u"--out"_s, folder}).exitCode, int(ExitDone));
+        if (!m_sets.isEmpty() && hasChance(3)) {
+            m_log.last() += u", by Carol with "_s + QString::fromUtf8(m_outdatedPassword);
+            qputenv(kDatabasePasswordVariable, m_outdatedPassword);
+        }
+        const test::CliRun run = runProgram(u"bundle"_s, kAlice, {u"--out"_s, folder});
         const std::array values{plannedValues(0), plannedValues(1)};
+        qputenv(kDatabasePasswordVariable, m_databasePassword);
+        QCOMPARE(run.exitCode, int(ExitDone));
         QStringList announced;
         for (const size_t index : {0U, 1U}) {
             if (!m_histories[index].isEmpty())
-                announced += changedSecrets(current(index).values, values[index]);
+                announced += risksOf(index, values[index]);
+            else if (hasRun(index))
+                announced.append(u"key-change"_s);
         }
-        for (const QString &name : {u"key-change"_s, u"password-change"_s})
+        for (const QString &name : {u"key-change"_s, u"password-change"_s, u"service-password"_s})
             QCOMPARE(m_output.contains("--accept " + name.toUtf8()), announced.contains(name));
         QCOMPARE(
             runShell(
@@ -312,18 +434,23 @@ class TestRandomSequences : public QObject {
         m_log.append(u"install %1 on %2"_s.arg(set.folder.section(u'/', -1), node(index).id));
         QStringList risks;
         if (!m_histories[index].isEmpty())
-            risks = changedSecrets(current(index).values, set.values[index]);
+            risks = risksOf(index, set.values[index]);
         if (set.id < current(index).id)
             risks.append(u"older-bundle"_s);
-        // The files of a removed node name the embedded databases again.
+        // A removed node has the embedded databases and WSO2's default key again.
         if (hasRunAndWasRemoved(index))
-            risks.append(u"data-left-behind"_s);
+            risks += risksAfterAStart(m_pack.values, set.values[index])
+                     << u"data-left-behind"_s << u"key-change"_s;
         runWithRisks(
             [&](const QStringList &options) {
                 return runNodeScript(set.folder + u'/' + node(index).id, index,
                                      QStringList{u"install"_s} + options);
             },
-            risks, [&] { recordInstallation(index, set.id, set.values[index]); });
+            risks,
+            [&] {
+                verifyNamedByScript(index, set.values[index]);
+                recordInstallation(index, set.id, set.values[index]);
+            });
     }
 
     void unzipOverFreshProduct()
@@ -349,6 +476,21 @@ class TestRandomSequences : public QObject {
             installation.hasBackup = false;
     }
 
+    /// Leaves the log that a server would have after the node's administrator has started and
+    /// stopped it.
+    void runServers()
+    {
+        m_log.append(u"the configured nodes run for a while"_s);
+        for (const size_t index : {0U, 1U}) {
+            if (!m_histories[index].isEmpty())
+                QCOMPARE(
+                    runShell(u"mkdir -p \"${1%/*}\"; touch \"$1\"; chown -R daemon: \"${1%/*}\""_s,
+                             {logPath(index)})
+                        .exitCode,
+                    0);
+        }
+    }
+
     void createBundlesWithoutSecrets()
     {
         const bool hasKeystore = hasChance(2);
@@ -370,9 +512,10 @@ class TestRandomSequences : public QObject {
                  QString());
     }
 
-    static QStringList optionsOfRun(bool isLocal)
+    QStringList optionsOfRun(bool isLocal) const
     {
-        return {u"--yes"_s, isLocal ? u"--local"_s : u"--no-databases"_s};
+        return QStringList(m_answersYes ? 1 : 0, u"--yes"_s)
+               << (isLocal ? u"--local"_s : u"--no-databases"_s);
     }
 
     void deploy(bool isLocal)
@@ -401,8 +544,18 @@ class TestRandomSequences : public QObject {
         };
         if (isBob && m_histories[0].isEmpty() && m_histories[1].isEmpty())
             return verifyRefusal(command, "keystore is needed");
+        // Bob cannot give a node the key that it has missed.
+        if (isBob && current(0).values.keystore != current(1).values.keystore) {
+            const char *const reason = "a change of the key or the certificate";
+            m_answersYes = false;
+            command({u"--dry-run"_s});
+            m_answersYes = true;
+            if (m_output.contains(reason))
+                return verifyRefusal(command, reason);
+        }
         std::array values{plannedValues(0), plannedValues(1)};
         QStringList risks;
+        QMap<size_t, Values> changedValues;
         for (const size_t index : {0U, 1U}) {
             // A new node gets the password and the key of its peer.
             const QList<Installation> &source =
@@ -415,15 +568,22 @@ class TestRandomSequences : public QObject {
                 values[index].keystore = source.last().values.keystore;
             if (values[index].keystore != source.last().values.keystore)
                 risks.append(u"key-change"_s);
+            if (!m_histories[index].isEmpty())
+                changedValues.insert(index, values[index]);
         }
-        runWithRisks(command, risks, [&] {
+        runWithReview(command, risks, changedValues, [&] {
             QVERIFY(!QFile::exists(secretsFilePathForPlan(m_cluster.path(kBob))));
             const bool doPasswordsDiffer = values[0].password != values[1].password;
             QCOMPARE(m_output.contains("different values for admin.password"), doPasswordsDiffer);
-            // Both nodes must have the same ID now. The only exception is a run that has recorded
-            // nothing, because their bundles differ only in the password.
+            // Both nodes must have the same ID now, unless the run has recorded nothing. That is so
+            // if their bundles differ only in the password, or if a node has the deployment of the
+            // other one below an equal bundle.
             const QString id = readInstalledId(node(0).home);
-            const bool keepsBundles = doPasswordsDiffer && id == current(0).id;
+            const bool hasMissedNothing =
+                hasInstalled(0, current(1).id) || hasInstalled(1, current(0).id);
+            const bool keepsBundles = (doPasswordsDiffer || hasMissedNothing) &&
+                                      id == current(0).id &&
+                                      readInstalledId(node(1).home) == current(1).id;
             for (const size_t index : {0U, 1U})
                 recordInstallation(index, keepsBundles ? current(index).id : id, values[index]);
         });
@@ -444,11 +604,12 @@ class TestRandomSequences : public QObject {
             return runWithRisks(command, {}, [] {});
         if (!history.last().hasBackup)
             return verifyRefusal(command, "[no-backup]");
-        runWithRisks(command,
-                     history.size() == 1 ? QStringList{u"removal"_s}
-                                         : changedSecrets(history.last().values,
-                                                          history[history.size() - 2].values),
-                     [&] { history.removeLast(); });
+        const bool isRemoval = history.size() == 1;
+        const Values earlier = isRemoval ? m_pack.values : history[history.size() - 2].values;
+        runWithRisks(command, isRemoval ? QStringList{u"removal"_s} : risksOf(index, earlier), [&] {
+            verifyNamedByScript(index, earlier);
+            history.removeLast();
+        });
     }
 
     void undoWithProgram(bool isLocal)
@@ -462,31 +623,33 @@ class TestRandomSequences : public QObject {
                               optionsOfRun(isLocal) + m_cluster.optionsFor(u"undo"_s) + options);
         };
         std::array remaining = m_histories;
-        QStringList changes;
+        QStringList risks;
+        QMap<size_t, Values> restoredValues;
         bool lacksBackup = false;
-        for (QList<Installation> &history : remaining) {
+        for (const size_t index : {0U, 1U}) {
+            QList<Installation> &history = remaining[index];
             if (history.isEmpty() || history.last().id != id)
                 continue;
             const Installation undone = history.takeLast();
             lacksBackup |= !undone.hasBackup;
             if (!undone.hasBackup)
                 history.clear();
-            changes += history.isEmpty() ? QStringList{u"remove-cluster"_s}
-                                         : changedSecrets(undone.values, history.last().values);
+            if (history.isEmpty()) {
+                risks.append(u"remove-cluster"_s);
+                continue;
+            }
+            restoredValues.insert(index, history.last().values);
+            if (undone.values.keystore != history.last().values.keystore)
+                risks.append(u"key-change"_s);
         }
         if (lacksBackup && !(remaining[0].isEmpty() && remaining[1].isEmpty()))
             return verifyRefusal(command, "no backup of the last deployment");
-        // The review names the password that returns, and the user confirms it with the undo.
-        const bool changesPassword = changes.removeAll(u"password-change"_s) > 0;
-        runWithRisks(command, changes, [&] {
-            QVERIFY(!changesPassword || m_output.contains("The administrator's password changes."));
-            m_histories = remaining;
-        });
+        runWithReview(command, risks, restoredValues, [&] { m_histories = remaining; });
     }
 
     void takeRandomStep()
     {
-        const int choice = m_random.bounded(24);
+        const int choice = m_random.bounded(26);
         if (choice < 4)
             createBundles();
         else if (choice < 11)
@@ -501,8 +664,10 @@ class TestRandomSequences : public QObject {
             deploy(choice < 17);
         else if (choice < 21)
             undoWithScript();
-        else
+        else if (choice < 24)
             undoWithProgram(choice < 23);
+        else
+            runServers();
     }
 
 private slots:
@@ -519,12 +684,12 @@ private slots:
         plan.pattern = Pattern::Custom;
         plan.deploymentSync = {};
         plan.connection().user = u"user0"_s;
+        plan.cluster.timeZone.clear();
         plan.security = {};
         plan.security.keystore = u"own.jks"_s;
         plan.security.hasCustomAdminPassword = true;
         plan.nodes.first().roles |= Role::Analyzer | Role::Indexer | Role::Dashboard;
         test::giveNodesDistinctPorts(plan);
-        qputenv(kDatabasePasswordVariable, "db-Passw0rd");
 
         // The sample pack lacks the keystores and their settings.
         QCOMPARE(runShell(u"cp -a \"$1\" pack; sed -i "
@@ -557,6 +722,9 @@ private slots:
         m_random.seed(seed);
         m_sets.clear();
         m_log.clear();
+        m_databasePassword = "db-Passw0rd";
+        m_outdatedPassword = "db-Outdated";
+        qputenv(kDatabasePasswordVariable, m_databasePassword);
         emptyFolder(0);
         emptyFolder(1);
         QDir(m_cluster.path(u"alice"_s)).removeRecursively();

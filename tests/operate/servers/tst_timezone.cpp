@@ -75,7 +75,7 @@ class TestTimeZone : public QObject, private test::PlanLawFixture {
         DAS_RUN_STEP(runScript(u"rm -rf out && mv node1 away"_s));
         DAS_RUN_STEP(runCommand(u"bundle --out "_s + m_pair->path(u"out"_s)));
         runScript(u"mv away node1 && unzip -q out/node1.zip -d out/x && "
-                  "sh out/x/das-setup/node.sh install node1 --no-host-check"_s);
+                  "sh out/x/das-setup/node.sh install --accept time-zone node1 --no-host-check"_s);
     }
 
 private slots:
@@ -151,7 +151,7 @@ private slots:
 
     void script_of_a_bundle_warns_if_the_server_has_run()
     {
-        const QByteArray loss = "What may be lost: the time zone changes";
+        const QByteArray loss = "sums with wrong ones. [time-zone]";
         DAS_RUN_STEP(createCluster(false, u"wso2das-3.1.0"_s));
         m_plan.cluster.timeZone = u"UTC"_s;
         DAS_RUN_STEP(installBundle());
@@ -164,7 +164,8 @@ private slots:
         DAS_RUN_STEP(installBundle());
         QVERIFY2(m_output.contains(loss), m_output.constData());
         DAS_RUN_STEP(runScript(
-            u"cd node1; sh das-setup/node.sh undo $(sed -n 's/^bundle //p' das-setup/node.txt)"_s));
+            u"cd node1; sh das-setup/node.sh undo $(sed -n 's/^bundle //p' das-setup/node.txt) "
+            "--accept time-zone"_s));
         QVERIFY2(m_output.contains(loss), m_output.constData());
         m_plan.cluster.timeZone.clear();
         DAS_RUN_STEP(installBundle());

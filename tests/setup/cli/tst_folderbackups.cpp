@@ -149,7 +149,7 @@ private slots:
         m_pair->plan.cluster.timeZone = u"Asia/Colombo"_s;
         DAS_RUN_STEP(deploy());
         QVERIFY(readFile(m_pair->path(u"node1/das-setup/node.txt"_s))
-                    ->contains("\nsetting time-zone UTC Asia/Colombo\n"));
+                    ->contains("\tTime zone\tUTC\tAsia/Colombo\t"));
     }
 
     /// node1 is restored to a state with the second password. node2 has the third password, and
