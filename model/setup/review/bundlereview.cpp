@@ -217,26 +217,30 @@ DeploymentInput withEarlierPasswords(DeploymentInput input, const QStringList &n
     return input;
 }
 
-/// Returns the risks that the node of `baseline` asks about when it gets `changes`, as far as its
-/// files or its `earlier` bundle show them. A node whose folder is elsewhere may have run.
-QStringList findRisksOnNode(const DeploymentInput &input, const Baseline &baseline,
-                            const ChangeSet &changes, const EarlierBundles &earlier)
+/// The settings of a bundle, with the values that its node is known to have before.
+struct SettingsOnNode {
+    QList<RecordedSetting> settings = {};
+    bool mayHaveRun = true; ///< False only for an unused folder on this computer.
+};
+
+/// Compares the settings of `changes` with the files of `baseline`, or else with the `earlier`
+/// bundle of its node. The result has no settings if neither is known.
+SettingsOnNode compareWithNode(const DeploymentInput &input, const Baseline &baseline,
+                               const ChangeSet &changes, const EarlierBundles &earlier)
 {
     const ProductProfile &profile = *input.profile;
     const Result<NodeFiles> files =
         baseline.kind == BaselineKind::Pack ? fail({}) : openBaseline(baseline, profile);
     if (files)
-        return findSettingRisks(
-            withEarlierValues(changes.settings, readNodeSettings(profile, files->current())), {},
-            baseline.kind == BaselineKind::Copy ||
-                inspectPackFiles(files->current(), profile).hasRun);
+        return {withEarlierValues(changes.settings, readNodeSettings(profile, files->current())),
+                baseline.kind == BaselineKind::Copy ||
+                    inspectPackFiles(files->current(), profile).hasRun};
     const NodeInstallation *state = earlier.state.find(baseline.node.id);
     if (state == nullptr)
         return {};
     const InstalledBundle record = state->history.installed();
-    const QList<RecordedSetting> settings =
-        withSlowHashes(changes.settings, record.identity.domain);
-    return findSettingRisks(withEarlierValues(settings, record.settings), {}, true);
+    return {withEarlierValues(withSlowHashes(changes.settings, record.identity.domain),
+                              record.settings)};
 }
 
 /// Returns the value of BundleReview::secretWarnings.
@@ -262,10 +266,17 @@ QStringList describeReplacedSecrets(const DeploymentInput &input, const Comparis
     for (const Baseline &baseline : knownBaselines(input)) {
         const QString &node = baseline.node.id;
         const ChangeSet changes = comparison.pending[node].changes;
-        for (const QString &risk : findRisksOnNode(input, baseline, changes, earlier)) {
+        const auto [settings, mayHaveRun] = compareWithNode(input, baseline, changes, earlier);
+        for (const QString &risk : findSettingRisks(settings, {}, mayHaveRun)) {
             if (textByName.contains(risk))
                 nodesByText[textByName[risk]].append(node);
         }
+        // A folder that has never run does not ask about these passwords.
+        if (!mayHaveRun && changes.isNew &&
+            findSettingRisks(settings, {}, true).contains(kServicePasswordRisk))
+            nodesByText[Text::tr("These bundles have another database or Subversion password "
+                                 "than the folders of: %1.")]
+                .append(node);
     }
     QStringList warnings;
     for (const auto &[text, nodes] : nodesByText.asKeyValueRange()) {

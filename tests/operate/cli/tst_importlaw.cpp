@@ -40,7 +40,7 @@ class TestImportLaw : public QObject {
         const QByteArray before = pair.file(datasources, node);
         const bool changesDatasources = pair.run(u"diff"_s).out.contains(datasources.toUtf8());
         pair.plan.eventStore.eventRetentionDays = 77;
-        const test::CliRun deployment = pair.deploy();
+        const test::CliRun deployment = pair.run(u"deploy"_s, {u"--local"_s, u"--yes"_s});
         QVERIFY2(deployment.exitCode == ExitDone, (deployment.err + deployment.out).constData());
         QVERIFY(pair.file(u"analytics/analytics-config.xml"_s, node)
                     .contains("<data-retention-days>77<"));

@@ -133,6 +133,9 @@ private slots:
         QCOMPARE(installBundle(u"node1"_s), 0);
         m_pair->plan.eventStore.eventRetentionDays = 7;
         QCOMPARE(installBundle(u"node1"_s), 0);
+        QVERIFY(QDir().mkpath(m_pair->path(u"node1/repository/logs"_s)) &&
+                writeFile(m_pair->path(u"node1/repository/logs/wso2carbon.log"_s), "started",
+                          kPublicFileMode));
         qunsetenv(kDatabasePasswordVariable);
         QCOMPARE(installBundle(u"node1"_s), 2);
         QVERIFY(!m_pair->file(u"datasources/master-datasources.xml"_s).contains("mysql-Passw0rd"));

@@ -81,7 +81,7 @@ CliRun installBundle(const test::LocalPair &pair)
 {
     verify(pair.run(u"bundle"_s, {u"--out"_s, pair.path(u"zips"_s)}));
     return runShell(u"cd \"$1\"; unzip -qo zips/node1.zip -d bundle\n"
-                    "sh bundle/das-setup/node.sh install --no-host-check"_s,
+                    "sh bundle/das-setup/node.sh install --no-host-check --accept purging"_s,
                     {pair.path({})});
 }
 
@@ -122,7 +122,7 @@ private slots:
         verify(pair.run(u"diff"_s, {u"--node"_s, u"node1"_s}));
 
         pair.plan.eventStore.eventRetentionDays = 30;
-        verify(deploy());
+        verify(usesBundles ? deploy() : pair.run(u"deploy"_s, {u"--local"_s, kYes}));
         QVERIFY(pair.file(u"analytics/analytics-config.xml"_s).contains(">30<"));
     }
 

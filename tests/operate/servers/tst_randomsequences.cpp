@@ -458,6 +458,8 @@ class TestRandomSequences : public QObject {
         const size_t index = chooseNode();
         const BundleSet &set = chooseSet();
         m_log.append(u"unzip %1 on %2"_s.arg(set.folder.section(u'/', -1), node(index).id));
+        // A stand-in server does not take over from its partner, so both stop.
+        m_cluster.java.killServer(test::StandInJava::serverProcessId(node(1 - index).home));
         emptyFolder(index);
         QCOMPARE(runShell(u"unzip -qo \"$1\" -d \"$2\"; chown -R daemon: \"$2\""_s,
                           {set.folder + u'/' + node(index).id + u".zip"_s, node(index).home})
