@@ -2,6 +2,8 @@
 # Creates the databases and tables of the cluster. Run it once, before the first start.
 # Usage: sh databases.sh HOME
 # HOME is an installation folder or an unpacked product pack. Its SQL scripts create the tables.
+# The script signs in as the nodes' database user. If that user does not exist yet, first enter its
+# password in the SQL file next to this script, and run that file as an administrator.
 set -e
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd -P)
 cd -- "${1:?enter an installation folder or unpacked pack}"

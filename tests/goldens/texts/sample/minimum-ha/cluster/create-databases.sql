@@ -1,7 +1,33 @@
 -- Databases of WSO2 DAS 3.0.0 for MySQL on 192.0.2.53, port 3306.
--- Existing databases are not changed.
--- The user root needs all privileges on each of them.
--- The tables need these character sets.
+-- Run this as an administrator. Existing users keep their passwords, and existing
+-- databases are not changed. The tables need these character sets.
+
+-- The user root. If it does not exist, replace NULL with its password in single quotes.
+-- The host % admits it from everywhere. Another one must cover all nodes.
+SET @user = 'root', @host = '%', @password = NULL;
+SET @account = CONCAT(QUOTE(@user), '@', QUOTE(@host));
+SET @is_skipped = SUBSTRING_INDEX(CURRENT_USER(), '@', 1) = 'root';
+SET @exists = EXISTS (SELECT 1 FROM information_schema.USER_PRIVILEGES
+    WHERE CAST(GRANTEE AS BINARY) = CAST(CONCAT('''', @user, '''@''', @host, '''') AS BINARY));
+SET @sql = CASE WHEN @is_skipped OR @exists THEN 'DO 0'
+    WHEN @password <> '' THEN CONCAT('CREATE USER ', @account, ' IDENTIFIED BY ', QUOTE(@password))
+    ELSE CONCAT('Enter the password of ', @account, ' in this script') END;
+PREPARE statement FROM @sql; EXECUTE statement;
+SET @may_grant = NOT @is_skipped AND (@exists OR @password <> '');
+SET @sql = IF(@may_grant, CONCAT('GRANT ALL PRIVILEGES ON `dasnode1`.* TO ', @account), 'DO 0');
+PREPARE statement FROM @sql; EXECUTE statement;
+SET @sql = IF(@may_grant, CONCAT('GRANT ALL PRIVILEGES ON `dasnode2`.* TO ', @account), 'DO 0');
+PREPARE statement FROM @sql; EXECUTE statement;
+SET @sql = IF(@may_grant, CONCAT('GRANT ALL PRIVILEGES ON `userdb`.* TO ', @account), 'DO 0');
+PREPARE statement FROM @sql; EXECUTE statement;
+SET @sql = IF(@may_grant, CONCAT('GRANT ALL PRIVILEGES ON `regdb`.* TO ', @account), 'DO 0');
+PREPARE statement FROM @sql; EXECUTE statement;
+SET @sql = IF(@may_grant, CONCAT('GRANT ALL PRIVILEGES ON `metrics`.* TO ', @account), 'DO 0');
+PREPARE statement FROM @sql; EXECUTE statement;
+SET @sql = IF(@may_grant, CONCAT('GRANT ALL PRIVILEGES ON `analytics_processed_data_store`.* TO ', @account), 'DO 0');
+PREPARE statement FROM @sql; EXECUTE statement;
+SET @sql = IF(@may_grant, CONCAT('GRANT ALL PRIVILEGES ON `analytics_event_store`.* TO ', @account), 'DO 0');
+PREPARE statement FROM @sql; EXECUTE statement;
 
 -- local registry of node1; tables: dbscripts/mysql.sql, on MySQL 5.7 and later with sql_mode=''
 CREATE DATABASE IF NOT EXISTS `dasnode1` CHARACTER SET latin1;
