@@ -62,6 +62,9 @@ flush() {
 # and a killed command blocks nobody. Sets `own_lock` to the name of that file.
 take_lock() {
     if [ -n "$is_check_only" ]; then
+        if [ -e "$work/ready" ]; then
+            say "A change is under way or was interrupted, so this comparison may be wrong. Repeat its command."
+        fi
         return 0
     fi
     own_lock=.das-setup-lock.$(print_instance $$)

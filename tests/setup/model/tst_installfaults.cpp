@@ -306,8 +306,12 @@ private:
                          .hasNext());
                 continue;
             }
-            if (!installationFilesMatch(filesBefore) && !installationFilesMatch(filesAfter))
+            if (!installationFilesMatch(filesBefore) && !installationFilesMatch(filesAfter)) {
                 VERIFY_RUN(m_fixture->run(kShell, u"status"_s), 1, "[interrupted]");
+                const auto check =
+                    m_fixture->run(kShell, command, options + QStringList{u"--check"_s});
+                QVERIFY(check.mentions("this comparison may be wrong"));
+            }
             VERIFY_RUN(m_fixture->run(kShell, command, options), 0, "");
             const QString difference = test::firstDifference(wholeState(), expected);
             QVERIFY2(difference.isEmpty(),
