@@ -135,13 +135,14 @@ void checkForOpenRestart(RestartNeed need, QList<Issue> &issues)
 {
     if (need == RestartNeed::None)
         return;
-    issues.append({.id = u"start.restart-open"_s,
-                   .severity = Severity::Warning,
-                   .message = Text::tr("A restart is open: the server runs with earlier files"),
-                   .fix = {need == RestartNeed::AllServersTogether
-                               ? Text::tr("Stop all nodes before you start any, because servers "
-                                          "with the old and the new files must not meet")
-                               : Text::tr("Restart one node at a time")}});
+    issues.append(
+        {.id = u"start.restart-open"_s,
+         .severity = Severity::Warning,
+         .message = Text::tr("A restart is open: the server runs with earlier files"),
+         .fix = {need == RestartNeed::AllServersTogether
+                     ? Text::tr("Stop all nodes before you start any, because servers "
+                                "with the old and the new files must not meet")
+                     : Text::tr("Follow the node's UPDATE.txt, or restart it with DAS Setup")}});
 }
 
 } // namespace

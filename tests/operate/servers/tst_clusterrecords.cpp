@@ -50,8 +50,10 @@ class TestClusterRecords : public QObject, private test::PlanLawFixture {
     {
         DAS_RUN_STEP(runScript(u"rm -rf out"_s));
         DAS_RUN_STEP(runCommand(u"bundle --out "_s + m_pair->path(u"out"_s)));
-        runScript(u"for node in %1; do unzip -q out/$node.zip -d out/$node; "
-                  "sh out/$node/das-setup/node.sh install --no-host-check; done"_s.arg(nodes));
+        runScript(
+            u"for node in %1; do unzip -q out/$node.zip -d out/$node; "
+            "sh out/$node/das-setup/node.sh install --no-host-check --accept time-zone; done"_s.arg(
+                nodes));
     }
 
 private slots:
@@ -66,7 +68,7 @@ private slots:
         m_plan.nodes.first().heapSize = u"600m"_s;
         DAS_RUN_STEP(installBundles(u"node1 node2"_s));
         m_output = status();
-        QVERIFY2(m_output.count(rule) == 1 && m_output.contains("Restart one node at a time"),
+        QVERIFY2(m_output.count(rule) == 1 && m_output.contains("UPDATE.txt"),
                  m_output.constData());
         DAS_RUN_STEP(control(u"restart --yes --node node1 --accept failed-test"_s));
         QCOMPARE(status().count(rule), 0);

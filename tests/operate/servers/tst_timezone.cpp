@@ -130,7 +130,7 @@ private slots:
         DAS_RUN_STEP(runCommand(u"diff --offline"_s, ExitIssuesFound));
         QVERIFY2(m_output.contains(kLoss + "that of each host to UTC"), m_output.constData());
         DAS_RUN_STEP(runCommand(u"deploy --yes"_s));
-        QVERIFY2(m_output.contains(kLoss) && !m_output.contains("To restart a running node"),
+        QVERIFY2(m_output.contains(kLoss) && m_output.contains("Stop the servers of all nodes"),
                  m_output.constData());
 
         m_plan.nodes.last().roles |= Role::Analyzer;

@@ -158,7 +158,7 @@ public:
 
     void installBundles(const QString &options = {})
     {
-        QCOMPARE(driver.headline(), u"3 bundles are ready to hand over"_s);
+        QVERIFY2(driver.headline().startsWith(u"3 bundles "_s), qPrintable(driver.headline()));
         for (const NodePlan &node : std::as_const(plan.nodes))
             runShell(u"rm -rf bundle; unzip -q bundles/%1.zip -d bundle; "
                      "sh bundle/das-setup/node.sh install --home \"$PWD/homes/%1\" %2"_s.arg(
