@@ -932,10 +932,6 @@
         <translation>ليس لـ HBase أي خادم مناطق</translation>
     </message>
     <message>
-        <source>The time was up</source>
-        <translation>انتهت المهلة</translation>
-    </message>
-    <message>
         <source>ZooKeeper does not know the HBase servers</source>
         <translation>خوادم HBase غير مسجلة في ZooKeeper</translation>
     </message>
@@ -1252,24 +1248,12 @@
         <translation>تتطلب معاملات URL التشفير، والخادم لا يدعمه</translation>
     </message>
     <message>
-        <source>The plan has no driver class</source>
-        <translation>ليس في الخطة فئة برنامج تشغيل</translation>
-    </message>
-    <message>
-        <source>Use com.mysql.jdbc.Driver, or %1 from Connector/J 8 on</source>
-        <translation>استخدم com.mysql.jdbc.Driver، أو %1 بدءًا من Connector/J 8</translation>
-    </message>
-    <message>
         <source>%1 does not contain the class %2</source>
         <translation>لا يحتوي %1 على الفئة %2</translation>
     </message>
     <message>
         <source>%1 is too old for %2</source>
         <translation>%1 أقدم من أن يعمل مع %2</translation>
-    </message>
-    <message>
-        <source>%1 works with %2</source>
-        <translation>يعمل %1 مع %2</translation>
     </message>
     <message>
         <source>Access denied for %1 on %2: wrong user or password</source>
@@ -1346,10 +1330,6 @@
     <message>
         <source>%2 accepts only encrypted connections</source>
         <translation>لا يقبل %2 إلا الاتصالات المشفرة</translation>
-    </message>
-    <message>
-        <source>Remove useSSL=false from the JDBC URL</source>
-        <translation>أزل useSSL=false من عنوان JDBC URL</translation>
     </message>
     <message>
         <source>%1 uses a sign-in method that is not available here: %3</source>
@@ -3575,10 +3555,6 @@
         <translation>ملف JSON يحتوي على كلمات المرور، ولا يمكن لغيرك قراءته</translation>
     </message>
     <message>
-        <source>Prints the SQL that creates the databases, or creates them</source>
-        <translation>يطبع عبارات SQL التي تنشئ قواعد البيانات، أو ينشئها</translation>
-    </message>
-    <message>
         <source>Draws the cluster as an SVG file</source>
         <translation>يرسم العنقود في ملف SVG</translation>
     </message>
@@ -3907,36 +3883,12 @@
         <translation>خوادم DataNode</translation>
     </message>
     <message>
-        <source>Use MySQL Connector/J 5.1.49, which also supports MariaDB</source>
-        <translation>استخدم MySQL Connector/J 5.1.49، فهو يدعم MariaDB أيضًا</translation>
-    </message>
-    <message>
         <source>MariaDB Connector/J requires URL parameters</source>
         <translation>يتطلب MariaDB Connector/J معاملات URL</translation>
     </message>
     <message>
-        <source>Add %1 to the JDBC URL, or use MySQL Connector/J 5.1.49</source>
-        <translation>أضف %1 إلى عنوان JDBC URL، أو استخدم MySQL Connector/J 5.1.49</translation>
-    </message>
-    <message>
-        <source>MariaDB Connector/J works</source>
-        <translation>يعمل MariaDB Connector/J</translation>
-    </message>
-    <message>
         <source>Use Connector/J %1 or newer</source>
         <translation>استخدم Connector/J %1 أو أحدث</translation>
-    </message>
-    <message>
-        <source>Add useSSL=false to the JDBC URL, or use Connector/J %1 or newer</source>
-        <translation>أضف useSSL=false إلى عنوان JDBC URL، أو استخدم Connector/J %1 أو أحدث</translation>
-    </message>
-    <message>
-        <source>Not every Connector/J can connect to %1</source>
-        <translation>لا تستطيع بعض إصدارات Connector/J الاتصال بـ %1</translation>
-    </message>
-    <message>
-        <source>%1 supports no TLS version that Java accepts since 8u291</source>
-        <translation>لا يدعم %1 أي إصدار TLS تقبله Java منذ 8u291</translation>
     </message>
     <message>
         <source>The driver rejects %1 without encryption until another client has signed in</source>
@@ -3945,14 +3897,6 @@
     <message>
         <source>Add allowPublicKeyRetrieval=true to the JDBC URL</source>
         <translation>أضف allowPublicKeyRetrieval=true إلى عنوان JDBC URL</translation>
-    </message>
-    <message>
-        <source>Connector/J 5.1 encrypts the connection only if the JDBC URL requires it</source>
-        <translation>لا يشفّر Connector/J 5.1 الاتصال إلا إذا تطلب عنوان JDBC URL ذلك</translation>
-    </message>
-    <message>
-        <source>Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</source>
-        <translation>استخدم Connector/J 5.1.49، وضع مكان useSSL=false في عنوان JDBC URL ما يلي: useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</translation>
     </message>
     <message>
         <source>%1 is %2: its tables would fail with error %3</source>
@@ -3981,10 +3925,6 @@
     <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
         <translation>، أو أنشئ المجلد المفقود: svn mkdir --parents %1</translation>
-    </message>
-    <message>
-        <source>The nodes accept it, but this test does not. Add its issuer to the trusted certificates of this computer to test the rest</source>
-        <translation>تقبلها العقد، لكن هذا الاختبار لا يقبلها. أضف جهة إصدارها إلى الشهادات الموثوق بها على هذا الحاسوب لاختبار الباقي</translation>
     </message>
     <message>
         <source>%1 is too old: 1.7 or newer is required</source>
@@ -4403,20 +4343,8 @@
         <translation>لم يُختبر المستخدم ولا قواعد البيانات</translation>
     </message>
     <message>
-        <source>Install Java on this computer, and choose the JDBC driver in the plan</source>
-        <translation>ثبّت Java على هذا الحاسوب، واختر برنامج تشغيل JDBC في الخطة</translation>
-    </message>
-    <message>
-        <source>Install a JDK, and build DAS Setup again. This build lacks the program that runs JDBC drivers</source>
-        <translation>ثبّت JDK، ثم أعد بناء DAS Setup. يفتقر هذا البناء إلى البرنامج الذي يشغّل برامج تشغيل JDBC</translation>
-    </message>
-    <message>
         <source>%1 accepts connections</source>
         <translation>يقبل %1 الاتصالات</translation>
-    </message>
-    <message>
-        <source>%1 needs a newer Java than this computer has</source>
-        <translation>يحتاج %1 إلى إصدار Java أحدث من الموجود على هذا الحاسوب</translation>
     </message>
     <message>
         <source>Choose a driver for the Java version of the nodes</source>
@@ -4425,10 +4353,6 @@
     <message>
         <source>%1 cannot connect to %2 as %3: %4</source>
         <translation>يتعذر على %1 الاتصال بـ %2 باسم %3: %4</translation>
-    </message>
-    <message>
-        <source>The servers will use the same driver, URL and user: %1</source>
-        <translation>ستستخدم الخوادم برنامج التشغيل نفسه وعنوان URL نفسه والمستخدم نفسه: %1</translation>
     </message>
     <message>
         <source>%1 cannot connect to %2 within %3</source>
@@ -4499,24 +4423,8 @@
         <translation>استخدم PostgreSQL JDBC 42.2.29 مع Java 8 على العقد. أما مع Java 7 فنفّذ SET password_encryption = &apos;md5&apos;، وأعد تعيين كلمة مرور المستخدم، واستخدم md5 في pg_hba.conf</translation>
     </message>
     <message>
-        <source>All drivers can sign in</source>
-        <translation>تستطيع كل برامج التشغيل تسجيل الدخول</translation>
-    </message>
-    <message>
-        <source>The user has a SCRAM password, which not every driver supports</source>
-        <translation>للمستخدم كلمة مرور SCRAM، ولا تدعمها بعض برامج التشغيل</translation>
-    </message>
-    <message>
         <source>%1 does not support SCRAM passwords, which the user has</source>
         <translation>لا يدعم %1 كلمات مرور SCRAM، وكلمة مرور المستخدم منها</translation>
-    </message>
-    <message>
-        <source>%1 supports the user&apos;s SCRAM password</source>
-        <translation>يدعم %1 كلمة مرور SCRAM الخاصة بالمستخدم</translation>
-    </message>
-    <message>
-        <source>It requires Java 8 on the nodes</source>
-        <translation>يتطلب Java 8 على العقد</translation>
     </message>
     <message>
         <source>The role %1 cannot sign in</source>
@@ -5651,10 +5559,6 @@
     <message>
         <source>The password of %1 stays in %2; set a new one there</source>
         <translation>تبقى كلمة مرور %1 في %2؛ عيّن كلمة مرور جديدة هناك</translation>
-    </message>
-    <message>
-        <source>%1 still contains the old address %2; change it there if it means this node</source>
-        <translation>لا يزال %1 يحتوي على العنوان القديم %2؛ غيّره هناك إن كان يشير إلى هذه العقدة</translation>
     </message>
     <message>
         <source>The keystore %1 is not copied; copy it from %2</source>
@@ -8246,10 +8150,6 @@
         <translation>مشفر باستخدام %1؛ وقد تحقق هذا الحاسوب من الشهادة</translation>
     </message>
     <message>
-        <source>The nodes must trust the certificate too, which was not tested</source>
-        <translation>يجب أن تثق العقد بالشهادة أيضًا، ولم يُختبر ذلك</translation>
-    </message>
-    <message>
         <source>%2 now presents another certificate than the verified one. The password of %1 was not sent</source>
         <translation>يقدّم %2 الآن شهادة غير التي جرى التحقق منها. لم تُرسل كلمة مرور %1</translation>
     </message>
@@ -8501,10 +8401,6 @@
         <translation>رابط رمزي؛ استخدم حزمة منتج بلا روابط، أو فك ضغطها بنفسك على العقد</translation>
     </message>
     <message>
-        <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation>يفحص كل العقد أولًا، ويعرض ما سيتغير، ويسأل قبل إيقاف خادم يعمل. عبر SSH، تُنشأ قواعد البيانات والجداول الناقصة، ويُعاد تشغيل الخوادم العاملة واحدًا تلو الآخر إذا تغيرت ملفاتها. تحتفظ العقد المنشورة بكلمات مرورها، ما لم ترد كلمات جديدة في --secrets أو في البيئة. مع --local، لا يحتاج إلى root ولا Java ولا شبكة. يوقفه Ctrl-C بعد الخطوة الحالية؛ ويستأنف الأمر نفسه من هناك. رمز الخروج 1: فشلت إحدى العقد، أو لا يعمل العنقود بعد ذلك.</translation>
-    </message>
-    <message>
         <source>Compared with the nodes.</source>
         <translation>تمت المقارنة بالعقد.</translation>
     </message>
@@ -8579,10 +8475,6 @@
     <message>
         <source>Restart the node with DAS Setup, which starts it through the unit</source>
         <translation>أعد تشغيل العقدة باستخدام DAS Setup، فهو يشغّلها عبر الوحدة</translation>
-    </message>
-    <message>
-        <source>No node has a key of its own. To create one, run `das-setup keys` without --from-nodes</source>
-        <translation>ليس لأي عقدة مفتاح خاص بها. لإنشاء مفتاح، شغّل `das-setup keys` دون --from-nodes</translation>
     </message>
     <message>
         <source>%1 and %2 have different keys, so it is unknown which one the cluster should have. Copy the right keystore by hand</source>
@@ -9637,10 +9529,6 @@
         <translation>ضع مكان ENTER-THE-PASSWORD كلمة مرور المستخدم admin في العنقود، أو أدخل مستخدمًا آخر موجودًا فيه.</translation>
     </message>
     <message>
-        <source>The node has a new host name</source>
-        <translation>للعقدة اسم مضيف جديد</translation>
-    </message>
-    <message>
         <source>While a receiver starts, the events that reach it can be lost without an error, including all that the publishers have queued.</source>
         <translation>أثناء بدء تشغيل المستقبل قد تُفقد الأحداث التي تصله دون خطأ، ومنها كل ما في طوابير الناشرين.</translation>
     </message>
@@ -10493,10 +10381,6 @@
         <translation>حُذفت حزمة المنتج من %1</translation>
     </message>
     <message>
-        <source>To start a node with its roles, run this in its folder on its host: %1</source>
-        <translation>لبدء عقدة بأدوارها، شغّل هذا في مجلدها على مضيفها: %1</translation>
-    </message>
-    <message>
         <source>The folders that this deployment created are deleted, or renamed if they contain more than the product pack.</source>
         <translation>تُحذف المجلدات التي أنشأتها عملية النشر هذه، أو تُعاد تسميتها إذا احتوت على أكثر من حزمة المنتج.</translation>
     </message>
@@ -10591,10 +10475,6 @@
     <message>
         <source>Start together when the nodes above are running.</source>
         <translation>يبدؤون معًا عندما تكون العقد أعلاه قيد التشغيل.</translation>
-    </message>
-    <message>
-        <source>Administrators of the existing nodes</source>
-        <translation>مسؤولو العقد الموجودة</translation>
     </message>
     <message>
         <source>Administrator of %1</source>
@@ -11356,20 +11236,8 @@
         <translation>أعد تشغيل المحللات. إذا عاد الخطأ فاقرأ سجل المنفّذ</translation>
     </message>
     <message>
-        <source>This has no effect with %1</source>
-        <translation>لا تأثير لهذا مع %1</translation>
-    </message>
-    <message>
-        <source>This has no effect without %1</source>
-        <translation>لا تأثير لهذا دون %1</translation>
-    </message>
-    <message>
         <source>Correct these errors in %1, and repeat the command.</source>
         <translation>صحّح هذه الأخطاء في %1، ثم أعد الأمر.</translation>
-    </message>
-    <message>
-        <source>This has no effect, because SSH is not used</source>
-        <translation>لا تأثير لهذا، لأن SSH غير مستخدم</translation>
     </message>
     <message>
         <source>Unknown ID %1. `das-setup explain` lists all IDs.</source>
@@ -11498,10 +11366,6 @@
     <message>
         <source>Install tzdata-legacy on the database server, or give this host a time zone with a current name</source>
         <translation>ثبّت tzdata-legacy على خادم قاعدة البيانات، أو عيّن لهذا المضيف منطقة زمنية باسم حديث</translation>
-    </message>
-    <message>
-        <source>Check the password, that the user may sign in from this host, and that the driver suits its Java</source>
-        <translation>تحقق من كلمة المرور، ومن أن المستخدم يحق له تسجيل الدخول من هذا المضيف، وأن برنامج التشغيل يناسب إصدار Java فيه</translation>
     </message>
     <message>
         <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET %2</source>
@@ -11948,30 +11812,6 @@
         <translation>أعيد تشغيلها لأن Spark فقد تطبيقه</translation>
     </message>
     <message>
-        <source>The plan&apos;s JDBC driver replaces one that is newer, or whose version cannot be compared with it. An older driver may be unable to connect. To keep the driver of the nodes, remove the jar from the plan.</source>
-        <translation>يحل برنامج تشغيل JDBC في الخطة محل برنامج أحدث منه، أو تتعذر مقارنة إصداره به. قد يعجز برنامج التشغيل الأقدم عن الاتصال. للإبقاء على برنامج تشغيل العقد، أزل ملف jar من الخطة.</translation>
-    </message>
-    <message>
-        <source>Replace the driver with one that may be older?</source>
-        <translation>هل تريد استبدال برنامج التشغيل بآخر قد يكون أقدم؟</translation>
-    </message>
-    <message>
-        <source>Replace the driver with one that may be older</source>
-        <translation>استبدال برنامج التشغيل بآخر قد يكون أقدم</translation>
-    </message>
-    <message>
-        <source>The plan&apos;s JDBC driver replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the driver, remove the jar from the plan.</source>
-        <translation>يحل برنامج تشغيل JDBC في الخطة محل برنامج تتشاركه كل خوادم Enterprise Integrator في ذلك المجلد. أعد تشغيل الخوادم الأخرى أيضًا إن كانت تستخدمه. للإبقاء على برنامج التشغيل، أزل ملف jar من الخطة.</translation>
-    </message>
-    <message>
-        <source>Replace the driver for the other servers too?</source>
-        <translation>هل تريد استبدال برنامج التشغيل للخوادم الأخرى أيضًا؟</translation>
-    </message>
-    <message>
-        <source>Replace the driver for the other servers too</source>
-        <translation>استبدال برنامج التشغيل للخوادم الأخرى أيضًا</translation>
-    </message>
-    <message>
         <source>restarts, because it is shutting down</source>
         <translation>يعاد تشغيلها لأنها قيد إيقاف التشغيل</translation>
     </message>
@@ -12000,14 +11840,6 @@
         <translation>اختر ملف jar واحدًا في الخطة. يزيل النشر الملفات الأخرى</translation>
     </message>
     <message>
-        <source>A node has no driver yet, or its jars are not on this computer</source>
-        <translation>ليس لدى إحدى العقد برنامج تشغيل بعد، أو أن ملفات jar الخاصة بها ليست على هذا الحاسوب</translation>
-    </message>
-    <message>
-        <source>Change and restart one node at a time. For another time zone or cluster domain, stop all nodes first.</source>
-        <translation>غيّر العقد وأعد تشغيلها واحدة تلو الأخرى. لتغيير المنطقة الزمنية أو نطاق العنقود، أوقف كل العقد أولًا.</translation>
-    </message>
-    <message>
         <source>Remove %1 from %2 in %3. That option would keep Spark&apos;s executors from using the time zone %4</source>
         <translation>أزل %1 من %2 في %3. سيمنع هذا الخيار منفِّذات Spark من استخدام المنطقة الزمنية %4</translation>
     </message>
@@ -12030,10 +11862,6 @@
     <message>
         <source>The time zone is %1 on the servers, but %2 in the plan</source>
         <translation>المنطقة الزمنية هي %1 على الخوادم، لكنها %2 في الخطة</translation>
-    </message>
-    <message>
-        <source>The time zone has changed, so first stop the servers of all nodes: %1</source>
-        <translation>تغيّرت المنطقة الزمنية، لذا أوقف أولًا خوادم كل العقد: %1</translation>
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every day.</source>
@@ -12198,10 +12026,6 @@
         <translation>أوقف كل العقد قبل تشغيل أي منها، لأن الخوادم ذات الملفات القديمة والخوادم ذات الملفات الجديدة يجب ألا تلتقي</translation>
     </message>
     <message>
-        <source>Restart one node at a time</source>
-        <translation>أعد تشغيل العقد واحدة تلو الأخرى</translation>
-    </message>
-    <message>
         <source>%1, from bundles</source>
         <translation>%1، من الرزم</translation>
     </message>
@@ -12212,10 +12036,6 @@
     <message>
         <source>An interrupted change of its files was finished first</source>
         <translation>أُكمل أولًا تغيير لملفاتها كان قد انقطع</translation>
-    </message>
-    <message>
-        <source>To restart a running node, follow the first steps of its START-HERE.txt.</source>
-        <translation>لإعادة تشغيل عقدة عاملة، اتبع الخطوات الأولى في ملف START-HERE.txt الخاص بها.</translation>
     </message>
     <message>
         <source>Only the interrupted change was finished</source>
@@ -12499,16 +12319,8 @@
         <translation>انسخ أولًا كل مجلد إلى مضيفه بالمسار %1.</translation>
     </message>
     <message>
-        <source>Stops the server for good, because the plan no longer has it.</source>
-        <translation>يوقف الخادم نهائيًا لأنه لم يعد في الخطة.</translation>
-    </message>
-    <message>
         <source>Its earlier bundle is missing or damaged, so all its files count as changed</source>
         <translation>رزمتها السابقة مفقودة أو تالفة، لذا تُعدّ كل ملفاتها متغيرة</translation>
-    </message>
-    <message>
-        <source>These bundles have another database or Subversion password than the folders of: %1.</source>
-        <translation>في هذه الرزم كلمة مرور لقاعدة البيانات أو Subversion تختلف عن الموجودة في مجلدات: %1.</translation>
     </message>
     <message>
         <source>Testing the services</source>
@@ -12525,10 +12337,6 @@
     <message>
         <source>No configuration file was changed.</source>
         <translation>لم يتغير أي ملف إعدادات.</translation>
-    </message>
-    <message>
-        <source>To prepare the host of a new node and start it, follow &quot;%1&quot; in its START-HERE.txt.</source>
-        <translation>لتجهيز مضيف عقدة جديدة وتشغيلها، اتبع &quot;%1&quot; في ملف START-HERE.txt الخاص بها.</translation>
     </message>
     <message>
         <source>Only Java and the installation folders were checked</source>
@@ -12652,10 +12460,6 @@
     <message>
         <source>or deploys over SSH</source>
         <translation>أو ينشر عبر SSH</translation>
-    </message>
-    <message>
-        <source>Add these jars to the plan, and repeat this command. For bundles, --fetch-jars downloads them. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
-        <translation>أضف ملفات jar هذه إلى الخطة وكرّر هذا الأمر. أما للرزم فإن --fetch-jars ينزّلها. وإلا فعلى مسؤول كل عقدة أن يضيفها كما يشرح START-HERE.txt.</translation>
     </message>
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
@@ -12874,10 +12678,6 @@
         <translation>أضف أسماء كل مضيفات HBase وZooKeeper إلى DNS أو ملف hosts. يختبر «فحص المضيفات» في صفحة العقد أو `das-setup deploy --check` الاتصال من كل عقدة</translation>
     </message>
     <message>
-        <source>Check address, port and firewall. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
-        <translation>تحقق من العنوان والمنفذ وجدار الحماية. يختبر «فحص المضيفات» في صفحة العقد أو `das-setup deploy --check` الاتصال من كل عقدة</translation>
-    </message>
-    <message>
         <source>Check that all indexers run, then index those events again: click Index again on the Cluster page, or run `das-setup reindex`</source>
         <translation>تحقق من أن كل المفهرسات تعمل، ثم أعد فهرسة تلك الأحداث: انقر على «إعادة الفهرسة» في صفحة العنقود، أو شغّل `das-setup reindex`</translation>
     </message>
@@ -12960,6 +12760,522 @@
     <message>
         <source>a backup of its edited files stays in das-setup-backup, and can contain passwords and the key</source>
         <translation>تبقى نسخة احتياطية من ملفاتها المعدّلة في das-setup-backup، وقد تحتوي على كلمات المرور والمفتاح</translation>
+    </message>
+    <message>
+        <source>%1 can only be used with %2</source>
+        <translation>لا يمكن استخدام %1 إلا مع %2</translation>
+    </message>
+    <message>
+        <source>Remove %1, because SSH is not used</source>
+        <translation>أزل %1، لأن SSH غير مستخدم</translation>
+    </message>
+    <message>
+        <source>Prints the SQL that creates the databases and their user, or creates the databases</source>
+        <translation>يطبع أوامر SQL التي تنشئ قواعد البيانات ومستخدمها، أو ينشئ قواعد البيانات</translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, and Java and a network only for --fetch-jars. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation>يفحص الأمر كل العقد أولًا، ويعرض ما سيتغير، ويسأل قبل إيقاف خادم قيد التشغيل. عبر SSH، تُنشأ قواعد البيانات والجداول الناقصة، ويُعاد تشغيل الخوادم العاملة واحدًا تلو الآخر إذا تغيرت ملفاتها. تحتفظ العقد المنشورة بكلمات مرورها، ما لم توجد كلمات جديدة في --secrets أو في البيئة. مع --local لا يحتاج إلى root، ولا يحتاج إلى Java والشبكة إلا من أجل --fetch-jars. يوقفه Ctrl-C بعد الخطوة الحالية؛ ويستأنف الأمر نفسه من هناك. رمز الخروج 1: فشلت عقدة، أو لا يعمل العنقود بعد ذلك.</translation>
+    </message>
+    <message>
+        <source>Repeat this command with --fetch-jars, or after you have added these jars to the plan. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
+        <translation>كرّر هذا الأمر مع --fetch-jars، أو بعد إضافة ملفات jar هذه إلى الخطة. وإلا فعلى مسؤول كل عقدة إضافتها كما يشرح START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>What changes</source>
+        <translation>ما يتغير</translation>
+    </message>
+    <message>
+        <source>Choose a value for %1, and pass it for each node with --secrets FILE or %2. With --node, none is generated, because all nodes need the same one</source>
+        <translation>اختر قيمة لـ %1، ومرّرها لكل عقدة باستخدام --secrets FILE أو %2. مع --node لا تُولَّد أي قيمة، لأن كل العقد تحتاج إلى القيمة نفسها</translation>
+    </message>
+    <message>
+        <source>Enter them as urlOptions of the connection in the plan</source>
+        <translation>أدخلها في urlOptions الخاص بالاتصال في الخطة</translation>
+    </message>
+    <message>
+        <source>Enter them as driverJar and urlOptions of the connection in the plan, and %1 as driverClass. Then run `das-setup test --fetch-jars`</source>
+        <translation>أدخلها في driverJar و urlOptions الخاصين بالاتصال في الخطة، وأدخل %1 في driverClass. ثم شغّل `das-setup test --fetch-jars`</translation>
+    </message>
+    <message>
+        <source>The user and the password were not tested</source>
+        <translation>لم يُختبر المستخدم وكلمة المرور</translation>
+    </message>
+    <message>
+        <source>Compression codec of Spark</source>
+        <translation>برنامج ترميز الضغط في Spark</translation>
+    </message>
+    <message>
+        <source>%1 is a presenter in HA mode</source>
+        <translation>%1 عقدة عرض (presenter) في وضع HA</translation>
+    </message>
+    <message>
+        <source>It never processes events, so it cannot take over from a worker. It stays a presenter, unless you change its roles.</source>
+        <translation>لا تعالج الأحداث أبدًا، لذا لا يمكنها أن تحل محل عامل. وتبقى عقدة عرض ما لم تغيّر أدوارها.</translation>
+    </message>
+    <message>
+        <source>Send no events to it</source>
+        <translation>لا ترسل إليها أحداثًا</translation>
+    </message>
+    <message>
+        <source>the compression codec of Spark</source>
+        <translation>برنامج ترميز الضغط في Spark</translation>
+    </message>
+    <message>
+        <source>has no configuration file of %1 in its place. Put the files below %2, in the same folders as on the server</source>
+        <translation>لا يحتوي على أي ملف إعدادات لـ %1 في موضعه. ضع الملفات تحت %2، في المجلدات نفسها كما على الخادم</translation>
+    </message>
+    <message>
+        <source>No node has a key of its own in the JKS format. Copy a keystore of another format by hand. To create a key, run `das-setup keys` without --from-nodes</source>
+        <translation>ليس لأي عقدة مفتاح خاص بها بتنسيق JKS. انسخ مخزن المفاتيح يدويًا إذا كان بتنسيق آخر. لإنشاء مفتاح، شغّل `das-setup keys` دون --from-nodes</translation>
+    </message>
+    <message>
+        <source>%1 still contains the old address %2 (lines: %3); change it there if it means this node</source>
+        <translation>لا يزال %1 يحتوي على العنوان القديم %2 (الأسطر: %3)؛ غيّره هناك إذا كان يشير إلى هذه العقدة</translation>
+    </message>
+    <message>
+        <source>%1 is copied from %2, and still contains %3 (lines: %4); change it there if it means this node</source>
+        <translation>يُنسخ %1 من %2، ولا يزال يحتوي على %3 (الأسطر: %4)؛ غيّره هناك إذا كان يشير إلى هذه العقدة</translation>
+    </message>
+    <message>
+        <source>%1 could not start, because %2 has the line ends of Windows. Convert the file with dos2unix, or copy it from the original pack</source>
+        <translation>تعذّر بدء %1، لأن %2 يحتوي على نهايات أسطر Windows. حوّل الملف باستخدام dos2unix، أو انسخه من الحزمة الأصلية</translation>
+    </message>
+    <message>
+        <source>The certificate of the nodes changes.</source>
+        <translation>ستتغير شهادة العقد.</translation>
+    </message>
+    <message>
+        <source>New jar: %1</source>
+        <translation>ملف jar جديد: %1</translation>
+    </message>
+    <message>
+        <source>Removed jar: %1</source>
+        <translation>ملف jar مُزال: %1</translation>
+    </message>
+    <message>
+        <source>Changed files: %1</source>
+        <translation>الملفات المتغيرة: %1</translation>
+    </message>
+    <message>
+        <source>Adapts the rules to the new list of ports.</source>
+        <translation>يعدّل القواعد وفق قائمة المنافذ الجديدة.</translation>
+    </message>
+    <message>
+        <source>Follow START-HERE.txt as soon as the other nodes start or run.</source>
+        <translation>اتبع START-HERE.txt حالما تكون العقد الأخرى قيد البدء أو قيد التشغيل.</translation>
+    </message>
+    <message>
+        <source>Lets %1 start first, as START-HERE.txt describes.</source>
+        <translation>يدع %1 يبدأ أولًا، كما يشرح START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Trust the new certificate before any node restarts, and keep the present one. Otherwise the publishers send nothing.</source>
+        <translation>ثق بالشهادة الجديدة قبل إعادة تشغيل أي عقدة، واحتفظ بالشهادة الحالية. وإلا فلن يرسل الناشرون شيئًا.</translation>
+    </message>
+    <message>
+        <source>Install each zip on its node</source>
+        <translation>تثبيت كل ملف zip على عقدته</translation>
+    </message>
+    <message>
+        <source>Its UPDATE.txt has the commands. This change needs no restart.</source>
+        <translation>تجد الأوامر في ملف UPDATE.txt الخاص به. لا يتطلب هذا التغيير إعادة تشغيل.</translation>
+    </message>
+    <message>
+        <source>The servers keep running. Its UPDATE.txt has the commands for this step and for the restart.</source>
+        <translation>تواصل الخوادم العمل. تجد أوامر هذه الخطوة وإعادة التشغيل في UPDATE.txt داخل كل ملف zip.</translation>
+    </message>
+    <message>
+        <source>Its UPDATE.txt has the commands for the restart.</source>
+        <translation>تجد أوامر إعادة التشغيل في ملف UPDATE.txt الخاص به.</translation>
+    </message>
+    <message>
+        <source>Read the instructions in each changed folder</source>
+        <translation>قراءة التعليمات في كل مجلد تغيّر</translation>
+    </message>
+    <message>
+        <source>Close the event ports of all receivers</source>
+        <translation>إغلاق منافذ الأحداث في كل المستقبِلات</translation>
+    </message>
+    <message>
+        <source>Otherwise events are lost while the servers start.</source>
+        <translation>وإلا فستُفقد أحداث أثناء بدء الخوادم.</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>إعادة تشغيل %1</translation>
+    </message>
+    <message>
+        <source>The other nodes keep running.</source>
+        <translation>تواصل العقد الأخرى العمل.</translation>
+    </message>
+    <message>
+        <source>Stop all nodes</source>
+        <translation>إيقاف كل العقد</translation>
+    </message>
+    <message>
+        <source>The cluster pauses for some minutes. It loses the counts of the last minute, the state of execution plans, and the events that exceed a publisher&apos;s queue.</source>
+        <translation>يتوقف العنقود بضع دقائق. ويفقد تعدادات الدقيقة الأخيرة، وحالة خطط التنفيذ، والأحداث التي تتجاوز سعة طابور الناشر.</translation>
+    </message>
+    <message>
+        <source>Nodes in two time zones would spoil the daily sums.</source>
+        <translation>وجود عقد في منطقتين زمنيتين سيفسد المجاميع اليومية.</translation>
+    </message>
+    <message>
+        <source>Start all nodes</source>
+        <translation>تشغيل كل العقد</translation>
+    </message>
+    <message>
+        <source>Wait until the start has ended.</source>
+        <translation>انتظر حتى يكتمل البدء.</translation>
+    </message>
+    <message>
+        <source>%1 starts first. No node waits for the end of another one&apos;s start.</source>
+        <translation>يبدأ %1 أولًا. ولا تنتظر أي عقدة اكتمال بدء عقدة أخرى.</translation>
+    </message>
+    <message>
+        <source>Open the event ports</source>
+        <translation>فتح منافذ الأحداث</translation>
+    </message>
+    <message>
+        <source>Wait until all nodes have started.</source>
+        <translation>انتظر حتى يكتمل بدء كل العقد.</translation>
+    </message>
+    <message>
+        <source>Wait until all nodes have started. Open those of %1 first, and the others a minute later.</source>
+        <translation>انتظر حتى يكتمل بدء كل العقد. افتح منافذ %1 أولًا، ثم البقية بعد دقيقة.</translation>
+    </message>
+    <message>
+        <source>Check the nodes</source>
+        <translation>فحص العقد</translation>
+    </message>
+    <message>
+        <source>Each administrator sends you the status of the node.</source>
+        <translation>يرسل إليك كل مسؤول حالة العقدة.</translation>
+    </message>
+    <message>
+        <source>What to do</source>
+        <translation>ما يجب فعله</translation>
+    </message>
+    <message>
+        <source>Earlier changes have steps of their own, which the runbook lists. Make sure that they were done.</source>
+        <translation>للتغييرات السابقة خطوات خاصة بها يسردها دليل التشغيل. تأكد من أنها نُفّذت.</translation>
+    </message>
+    <message>
+        <source>Stops the server for good, because the plan no longer has it. The last section of its UPDATE.txt has the commands.</source>
+        <translation>يوقف الخادم نهائيًا، لأنه لم يعد في الخطة. تجد الأوامر في القسم الأخير من ملف UPDATE.txt الخاص به.</translation>
+    </message>
+    <message>
+        <source>Passes its shards to the other indexers, or searches can miss events. Then clears its passwords and its key.</source>
+        <translation>ينقل أجزاء الفهرس الخاصة به إلى المفهرسات الأخرى، وإلا فقد تُغفل عمليات البحث أحداثًا. ثم يمسح كلمات مروره ومفتاحه.</translation>
+    </message>
+    <message>
+        <source>Clears its passwords and its key.</source>
+        <translation>يمسح كلمات مروره ومفتاحه.</translation>
+    </message>
+    <message>
+        <source>The password is right, and the databases exist.</source>
+        <translation>كلمة المرور صحيحة، وقواعد البيانات موجودة.</translation>
+    </message>
+    <message>
+        <source>The nodes&apos; driver was not run.</source>
+        <translation>لم يُشغَّل برنامج التشغيل الخاص بالعقد.</translation>
+    </message>
+    <message>
+        <source>These bundles have another database or Subversion password than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept service-password. Otherwise, create the bundles again with the current password.</source>
+        <translation>تحتوي هذه الرزم على كلمة مرور لقاعدة البيانات أو لـ Subversion تختلف عما في الملفات أو الرزم السابقة لهذه العقد: %1. إذا كنت تقصد ذلك، فاطلب من مسؤوليها التثبيت باستخدام --accept service-password. وإلا فأعد إنشاء الرزم بكلمة المرور الحالية.</translation>
+    </message>
+    <message>
+        <source>The nodes get another key. All publishers must trust its certificate before any node restarts, or they send no events. Passwords that the servers have encrypted with the present key must be entered again. The page &quot;The cluster&apos;s key pair&quot; of the guide has the steps.</source>
+        <translation>ستحصل العقد على مفتاح آخر. يجب أن يثق كل الناشرين بشهادته قبل إعادة تشغيل أي عقدة، وإلا فلن يرسلوا أحداثًا. ويجب إعادة إدخال كلمات المرور التي شفّرتها الخوادم بالمفتاح الحالي. تجد الخطوات في صفحة &quot;The cluster&apos;s key pair&quot; من الدليل.</translation>
+    </message>
+    <message>
+        <source>The servers return to their earlier databases, and no longer show what they have stored since. DAS Setup copies no data.</source>
+        <translation>تعود الخوادم إلى قواعد بياناتها السابقة، ولن تعرض ما خزّنته منذ ذلك الحين. لا ينسخ DAS Setup أي بيانات.</translation>
+    </message>
+    <message>
+        <source>The earlier registry mounts delete the dashboards and settings in the local registries.</source>
+        <translation>تحذف تركيبات سجل الموارد السابقة لوحات المعلومات والإعدادات في سجلات الموارد المحلية.</translation>
+    </message>
+    <message>
+        <source>The Subversion URL changes, but a server keeps the URL of its working copy until you run &quot;svn relocate&quot; there.</source>
+        <translation>سيتغير عنوان URL لـ Subversion، لكن الخادم يحتفظ بعنوان URL لنسخة العمل لديه إلى أن تشغّل &quot;svn relocate&quot; هناك.</translation>
+    </message>
+    <message>
+        <source>Delete older events from now on?</source>
+        <translation>هل تريد حذف الأحداث الأقدم من الآن فصاعدًا؟</translation>
+    </message>
+    <message>
+        <source>Change the administrator&apos;s password?</source>
+        <translation>هل تريد تغيير كلمة مرور المسؤول؟</translation>
+    </message>
+    <message>
+        <source>Change the password of a database or of Subversion?</source>
+        <translation>هل تريد تغيير كلمة مرور قاعدة بيانات أو Subversion؟</translation>
+    </message>
+    <message>
+        <source>Change the JDBC driver or the SVN client libraries?</source>
+        <translation>هل تريد تغيير برنامج تشغيل JDBC أو مكتبات عميل SVN؟</translation>
+    </message>
+    <message>
+        <source>Change the Subversion URL?</source>
+        <translation>هل تريد تغيير عنوان URL لـ Subversion؟</translation>
+    </message>
+    <message>
+        <source>Compared with the folders that were written on %1.</source>
+        <translation>مقارنةً بالمجلدات التي كُتبت في %1.</translation>
+    </message>
+    <message>
+        <source>Nothing differs from the folders that were written on %1.</source>
+        <translation>لا شيء يختلف عن المجلدات التي كُتبت في %1.</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s JDBC driver or SVN client library replaces one that is newer, or whose version cannot be compared with it. An older jar may be unable to connect. To keep the jar of the nodes, remove the other from the plan.</source>
+        <translation>يحل برنامج تشغيل JDBC أو مكتبة عميل SVN في الخطة محل ملف أحدث، أو ملف لا يمكن مقارنة إصداره به. قد يعجز ملف jar الأقدم عن الاتصال. للاحتفاظ بملف jar الموجود على العقد، أزل الآخر من الخطة.</translation>
+    </message>
+    <message>
+        <source>Replace the jar with one that may be older?</source>
+        <translation>هل تريد استبدال ملف jar بآخر قد يكون أقدم؟</translation>
+    </message>
+    <message>
+        <source>Replace the jar with one that may be older</source>
+        <translation>استبدال ملف jar بآخر قد يكون أقدم</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s JDBC driver or SVN client library replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the jar, remove the other from the plan.</source>
+        <translation>يحل برنامج تشغيل JDBC أو مكتبة عميل SVN في الخطة محل ملف تتشاركه كل خوادم Enterprise Integrator في ذلك المجلد. أعد تشغيل الخوادم الأخرى أيضًا إذا كانت تستخدمه. للاحتفاظ بملف jar، أزل الآخر من الخطة.</translation>
+    </message>
+    <message>
+        <source>Replace the jar for the other servers too?</source>
+        <translation>هل تريد استبدال ملف jar للخوادم الأخرى أيضًا؟</translation>
+    </message>
+    <message>
+        <source>Replace the jar for the other servers too</source>
+        <translation>استبدال ملف jar للخوادم الأخرى أيضًا</translation>
+    </message>
+    <message>
+        <source>%1 is not on this computer yet</source>
+        <translation>%1 غير موجود على هذا الحاسوب بعد</translation>
+    </message>
+    <message>
+        <source>%1 ignores the URL parameter sslMode</source>
+        <translation>يتجاهل %1 معامل URL المسمى sslMode</translation>
+    </message>
+    <message>
+        <source>The nodes would not encrypt or verify as the parameter demands.</source>
+        <translation>لن تشفّر العقد الاتصال أو تتحقق منه كما يحدد هذا المعامل.</translation>
+    </message>
+    <message>
+        <source>Use %1 with %2</source>
+        <translation>استخدم %1 مع %2</translation>
+    </message>
+    <message>
+        <source>The private key may be one that WSO2 has published</source>
+        <translation>قد يكون المفتاح الخاص أحد المفاتيح التي نشرتها WSO2</translation>
+    </message>
+    <message>
+        <source>Its certificate has WSO2&apos;s subject, but the key is none of the known default keys. DAS Setup protects it as your own.</source>
+        <translation>تحمل شهادته موضوع WSO2، لكن المفتاح ليس من المفاتيح الافتراضية المعروفة. يحميه DAS Setup على أنه مفتاحك.</translation>
+    </message>
+    <message>
+        <source>If you have not created this key yourself, give the cluster a new key pair</source>
+        <translation>إذا لم تنشئ هذا المفتاح بنفسك، فامنح العنقود زوج مفاتيح جديدًا</translation>
+    </message>
+    <message>
+        <source>%1 has the line ends of Windows in %2</source>
+        <translation>يحتوي %1 على نهايات أسطر Windows في %2</translation>
+    </message>
+    <message>
+        <source>The shell cannot run that script, so the server does not start.</source>
+        <translation>يتعذر على shell تشغيل ذلك البرنامج النصي، لذا لا يبدأ الخادم.</translation>
+    </message>
+    <message>
+        <source>Convert the file with dos2unix, or copy it from the original pack</source>
+        <translation>حوّل الملف باستخدام dos2unix، أو انسخه من الحزمة الأصلية</translation>
+    </message>
+    <message>
+        <source>Spark has no codec &quot;%1&quot;</source>
+        <translation>ليس في Spark برنامج ترميز باسم &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>Spark would fail to start.</source>
+        <translation>سيفشل بدء Spark.</translation>
+    </message>
+    <message>
+        <source>To restart a running node, follow its UPDATE.txt.</source>
+        <translation>لإعادة تشغيل عقدة قيد التشغيل، اتبع ملف UPDATE.txt الخاص بها.</translation>
+    </message>
+    <message>
+        <source>To prepare the host of a new node and start it, follow its START-HERE.txt.</source>
+        <translation>لتجهيز مضيف عقدة جديدة وتشغيلها، اتبع ملف START-HERE.txt الخاص بها.</translation>
+    </message>
+    <message>
+        <source>Encrypt the connection</source>
+        <translation>تشفير الاتصال</translation>
+    </message>
+    <message>
+        <source>Check the user and the password</source>
+        <translation>تحقق من المستخدم وكلمة المرور</translation>
+    </message>
+    <message>
+        <source>The driver has signed in</source>
+        <translation>سجّل برنامج التشغيل الدخول</translation>
+    </message>
+    <message>
+        <source>Requires the driver</source>
+        <translation>يتطلب برنامج التشغيل</translation>
+    </message>
+    <message>
+        <source>The nodes must trust the certificate too. Only the check of the driver tests that</source>
+        <translation>يجب أن تثق العقد بالشهادة أيضًا. ولا يختبر ذلك إلا فحص برنامج التشغيل</translation>
+    </message>
+    <message>
+        <source>Not all region servers were tested, because the time was up</source>
+        <translation>لم تُختبر كل خوادم المناطق، لأن الوقت انتهى</translation>
+    </message>
+    <message>
+        <source>Allow more time for the test</source>
+        <translation>امنح الاختبار وقتًا أطول</translation>
+    </message>
+    <message>
+        <source>The driver was not run: %1</source>
+        <translation>لم يُشغَّل برنامج التشغيل: %1</translation>
+    </message>
+    <message>
+        <source>this computer has no trusted copy of its jar</source>
+        <translation>لا يوجد على هذا الحاسوب ملف jar له يُسمح بتشغيله</translation>
+    </message>
+    <message>
+        <source>Click Download or choose the nodes&apos; jar on the Databases page, or run `das-setup test --fetch-jars`</source>
+        <translation>انقر «تنزيل» أو اختر ملف jar الخاص بالعقد في صفحة قواعد البيانات، أو شغّل `das-setup test --fetch-jars`</translation>
+    </message>
+    <message>
+        <source>this build lacks the program for that</source>
+        <translation>تفتقر هذه النسخة إلى البرنامج اللازم لذلك</translation>
+    </message>
+    <message>
+        <source>Install a JDK, and build DAS Setup again</source>
+        <translation>ثبّت JDK، ثم أعد بناء DAS Setup</translation>
+    </message>
+    <message>
+        <source>this computer has no Java</source>
+        <translation>لا توجد Java على هذا الحاسوب</translation>
+    </message>
+    <message>
+        <source>Install Java 8 or later, and test again</source>
+        <translation>ثبّت Java 8 أو أحدث، ثم أعد الاختبار</translation>
+    </message>
+    <message>
+        <source>%1 needs a newer Java than the nodes have</source>
+        <translation>يحتاج %1 إلى إصدار Java أحدث مما لدى العقد</translation>
+    </message>
+    <message>
+        <source>Import the certificate of the server&apos;s authority (CA) into client-truststore.jks of the product pack or of each node</source>
+        <translation>استورد شهادة المرجع المصدق (CA) للخادم إلى client-truststore.jks في حزمة المنتج أو في كل عقدة</translation>
+    </message>
+    <message>
+        <source>no database exists yet</source>
+        <translation>لا توجد أي قاعدة بيانات بعد</translation>
+    </message>
+    <message>
+        <source>Create the databases, and test again</source>
+        <translation>أنشئ قواعد البيانات، ثم أعد الاختبار</translation>
+    </message>
+    <message>
+        <source>it needs certificates or host names that only the nodes have</source>
+        <translation>يحتاج إلى شهادات أو أسماء مضيفات لا تتوفر إلا لدى العقد</translation>
+    </message>
+    <message>
+        <source>After the first start, look for errors of the database in a node&apos;s log</source>
+        <translation>بعد البدء الأول، ابحث عن أخطاء قاعدة البيانات في سجل إحدى العقد</translation>
+    </message>
+    <message>
+        <source>Check the password, and that the user may sign in from this host</source>
+        <translation>تحقق من كلمة المرور، ومن أنه يُسمح للمستخدم بتسجيل الدخول من هذا المضيف</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page, or run `das-setup test`. Also check the privileges of the user from this host</source>
+        <translation>اختبر الاتصال في صفحة قواعد البيانات، أو شغّل `das-setup test`. وتحقق أيضًا من امتيازات المستخدم من هذا المضيف</translation>
+    </message>
+    <message>
+        <source>%1 rejects some time zones of the database host, such as daylight saving time</source>
+        <translation>يرفض %1 بعض المناطق الزمنية لمضيف قاعدة البيانات، مثل مناطق التوقيت الصيفي</translation>
+    </message>
+    <message>
+        <source>Use Connector/J 8.0.23 or newer, or add that host&apos;s time zone to the JDBC URL, as in serverTimezone=Europe/Berlin</source>
+        <translation>استخدم Connector/J 8.0.23 أو أحدث، أو أضف المنطقة الزمنية لذلك المضيف إلى عنوان JDBC URL، مثل serverTimezone=Europe/Berlin</translation>
+    </message>
+    <message>
+        <source>%1 does not report the database as MySQL, so analytics will not recognize it</source>
+        <translation>لا يعرّف %1 قاعدة البيانات على أنها MySQL، لذا لن تتعرف عليها التحليلات</translation>
+    </message>
+    <message>
+        <source>Add useMysqlMetadata=true to the JDBC URL, or use MySQL Connector/J</source>
+        <translation>أضف useMysqlMetadata=true إلى عنوان JDBC URL، أو استخدم MySQL Connector/J</translation>
+    </message>
+    <message>
+        <source>The driver encrypts the connection only if the JDBC URL requires it</source>
+        <translation>لا يشفّر برنامج التشغيل الاتصال إلا إذا اشترط عنوان JDBC URL ذلك</translation>
+    </message>
+    <message>
+        <source>The driver does not encrypt a connection, although the URL parameters ask for that</source>
+        <translation>لا يشفّر برنامج التشغيل أحد الاتصالات، مع أن معاملات URL تطلب ذلك</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page, or run `das-setup test`. The test offers a driver and URL parameters that work</source>
+        <translation>اختبر الاتصال في صفحة قواعد البيانات، أو شغّل `das-setup test`. يقترح الاختبار برنامج تشغيل ومعاملات URL صالحة للعمل</translation>
+    </message>
+    <message>
+        <source>Turn on TLS on the server, or remove these parameters from the JDBC URL</source>
+        <translation>فعّل TLS على الخادم، أو أزل هذه المعاملات من عنوان JDBC URL</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need %1 and the URL parameters %2</source>
+        <translation>لتشفير الاتصال، تحتاج العقد إلى %1 ومعاملات URL التالية: %2</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need the URL parameters %1</source>
+        <translation>لتشفير الاتصال، تحتاج العقد إلى معاملات URL التالية: %1</translation>
+    </message>
+    <message>
+        <source>The driver connects only to the primary server</source>
+        <translation>لا يتصل برنامج التشغيل إلا بالخادم الأساسي</translation>
+    </message>
+    <message>
+        <source>The nodes accept it, but this test does not. To test the rest, set the environment variable SSL_CERT_FILE to a PEM file with its issuer</source>
+        <translation>تقبلها العقد، لكن هذا الاختبار لا يقبلها. لاختبار الباقي، عيّن متغير البيئة SSL_CERT_FILE إلى ملف PEM يحتوي على جهة إصدارها</translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall, and the driver of an encrypted connection. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>تحقق من العنوان والمنفذ وجدار الحماية، ومن برنامج التشغيل إذا كان الاتصال مشفّرًا. يختبر «فحص المضيفات» في صفحة العقد، أو `das-setup deploy --check`، الاتصال من كل عقدة</translation>
+    </message>
+    <message>
+        <source>These bundles have another database or Subversion password than the folders of: %1.</source>
+        <translation>تحتوي هذه الرزم على كلمة مرور لقاعدة البيانات أو لـ Subversion تختلف عما في مجلدات هذه العقد: %1.</translation>
+    </message>
+    <message>
+        <source>The nodes would fail in the same way. Check the URL parameters and the version of the driver</source>
+        <translation>ستفشل العقد بالطريقة نفسها. تحقق من معاملات URL ومن إصدار برنامج التشغيل</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need other URL parameters.</source>
+        <translation>لتشفير الاتصال، تحتاج العقد إلى معاملات URL أخرى.</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need %1 and other URL parameters.</source>
+        <translation>لتشفير الاتصال، تحتاج العقد إلى %1 ومعاملات URL أخرى.</translation>
+    </message>
+    <message>
+        <source>Follow the node&apos;s UPDATE.txt, or restart it with DAS Setup</source>
+        <translation>اتبع ملف UPDATE.txt الخاص بالعقدة، أو أعد تشغيلها باستخدام DAS Setup</translation>
+    </message>
+    <message>
+        <source>%1 had no earlier bundles of this plan, so nothing was compared. To name a change and its steps, use the folder of the last set.</source>
+        <translation>لم يحتوِ %1 على رزم سابقة لهذه الخطة، لذا لم تُجرَ أي مقارنة. لذكر التغيير وخطواته، استخدم مجلد المجموعة الأخيرة.</translation>
+    </message>
+    <message>
+        <source>The key of the nodes changes, so passwords that they have encrypted must be entered again.</source>
+        <translation>يتغير مفتاح العقد، لذا يجب إدخال كلمات المرور التي شفّرتها من جديد.</translation>
     </message>
 </context>
 <context>
@@ -13181,6 +13497,26 @@
         <source>The administrator of each node installs its new zip.</source>
         <translation>يثبّت مسؤول كل عقدة ملف zip الجديد الخاص بها.</translation>
     </message>
+    <message>
+        <source>Choose another folder</source>
+        <translation>اختر مجلدًا آخر</translation>
+    </message>
+    <message>
+        <source>%1 contains the bundles of another plan.</source>
+        <translation>يحتوي %1 على رزم خطة أخرى.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bundles with %1</source>
+        <comment>with 3 changes</comment>
+        <translation>
+            <numerusform>%n رزمة مع %1</numerusform>
+            <numerusform>رزمة واحدة مع %1</numerusform>
+            <numerusform>رزمتان مع %1</numerusform>
+            <numerusform>%n رزم مع %1</numerusform>
+            <numerusform>%n رزمة مع %1</numerusform>
+            <numerusform>%n رزمة مع %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::ChangeList</name>
@@ -13335,6 +13671,10 @@ before: %2</source>
     <message>
         <source>Show passw&amp;ords</source>
         <translation>إظهار كلمات المرور(&amp;V)</translation>
+    </message>
+    <message>
+        <source>This file is copied from %1 without a change.</source>
+        <translation>يُنسخ هذا الملف من %1 دون تغيير.</translation>
     </message>
 </context>
 <context>
@@ -14191,10 +14531,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>انتقال إلى %1</translation>
     </message>
     <message>
-        <source>Who gets what, in this order</source>
-        <translation>من يستلم ماذا، بهذا الترتيب</translation>
-    </message>
-    <message>
         <source>Open &amp;runbook</source>
         <translation>فتح دليل التشغيل(&amp;R)</translation>
     </message>
@@ -14673,10 +15009,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>للعودة إلى إعدادات سابقة، انشر خطة أقدم.</translation>
     </message>
     <message>
-        <source>The deployments that are in effect and the last bundles, newest first.</source>
-        <translation>عمليات النشر السارية وآخر الرزم، الأحدث أولًا.</translation>
-    </message>
-    <message>
         <source>Folders on this computer: %1</source>
         <translation>المجلدات على هذا الحاسوب: %1</translation>
     </message>
@@ -14685,8 +15017,24 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>الرزم: %1</translation>
     </message>
     <message>
-        <source>They are in %1. No node was seen to have installed them.</source>
-        <translation>توجد في %1. لم يُرصد تثبيتها على أي عقدة.</translation>
+        <source>The first installation of: %1</source>
+        <translation>التثبيت الأول لـ: %1</translation>
+    </message>
+    <message>
+        <source>They were created in %1.</source>
+        <translation>أُنشئت في %1.</translation>
+    </message>
+    <message>
+        <source>To take them back, run this in the folder of each node, and restart as UPDATE.txt describes: %1</source>
+        <translation>للتراجع عنها، شغّل هذا الأمر في مجلد كل عقدة، ثم أعد التشغيل كما يشرح UPDATE.txt: %1</translation>
+    </message>
+    <message>
+        <source>The deployments that are in effect and the sets of bundles, newest first.</source>
+        <translation>عمليات النشر السارية ومجموعات الرزم، الأحدث أولًا.</translation>
+    </message>
+    <message>
+        <source>No node was seen to have installed them.</source>
+        <translation>لم يُرصد أن أي عقدة ثبّتتها.</translation>
     </message>
 </context>
 <context>
@@ -16539,6 +16887,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>The cluster&apos;s key is in %1. Back up that folder.</source>
         <translation>مفتاح العنقود في %1. احتفظ بنسخة احتياطية من ذلك المجلد.</translation>
     </message>
+    <message>
+        <source>Changes</source>
+        <translation>التغييرات</translation>
+    </message>
 </context>
 <context>
     <name>das::ReviewView</name>
@@ -18117,6 +18469,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>A setting of the connection pool</source>
         <translation>أحد إعدادات مجمع الاتصالات</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s default codec fails if /tmp is mounted with noexec</source>
+        <translation>يفشل برنامج الترميز الافتراضي في Spark إذا كان /tmp مركَّبًا بالخيار noexec</translation>
     </message>
 </context>
 </TS>

@@ -932,10 +932,6 @@
         <translation>HBase hat keinen RegionServer</translation>
     </message>
     <message>
-        <source>The time was up</source>
-        <translation>Die Zeit war abgelaufen</translation>
-    </message>
-    <message>
         <source>ZooKeeper does not know the HBase servers</source>
         <translation>ZooKeeper kennt die HBase-Server nicht</translation>
     </message>
@@ -1252,24 +1248,12 @@
         <translation>Die URL-Parameter verlangen Verschlüsselung, die der Server nicht unterstützt</translation>
     </message>
     <message>
-        <source>The plan has no driver class</source>
-        <translation>Der Plan enthält keine Treiberklasse</translation>
-    </message>
-    <message>
-        <source>Use com.mysql.jdbc.Driver, or %1 from Connector/J 8 on</source>
-        <translation>Verwenden Sie com.mysql.jdbc.Driver oder (ab Connector/J 8) %1</translation>
-    </message>
-    <message>
         <source>%1 does not contain the class %2</source>
         <translation>%1 enthält die Klasse %2 nicht</translation>
     </message>
     <message>
         <source>%1 is too old for %2</source>
         <translation>%1 ist zu alt für %2</translation>
-    </message>
-    <message>
-        <source>%1 works with %2</source>
-        <translation>%1 funktioniert mit %2</translation>
     </message>
     <message>
         <source>Access denied for %1 on %2: wrong user or password</source>
@@ -1346,10 +1330,6 @@
     <message>
         <source>%2 accepts only encrypted connections</source>
         <translation>%2 akzeptiert nur verschlüsselte Verbindungen</translation>
-    </message>
-    <message>
-        <source>Remove useSSL=false from the JDBC URL</source>
-        <translation>Entfernen Sie useSSL=false aus der JDBC-URL</translation>
     </message>
     <message>
         <source>%1 uses a sign-in method that is not available here: %3</source>
@@ -3571,10 +3551,6 @@
         <translation>JSON-Datei mit den Passwörtern, nur für Sie lesbar</translation>
     </message>
     <message>
-        <source>Prints the SQL that creates the databases, or creates them</source>
-        <translation>Gibt das SQL zum Erstellen der Datenbanken aus oder erstellt sie</translation>
-    </message>
-    <message>
         <source>Draws the cluster as an SVG file</source>
         <translation>Zeichnet den Cluster als SVG-Datei</translation>
     </message>
@@ -3903,36 +3879,12 @@
         <translation>DataNodes</translation>
     </message>
     <message>
-        <source>Use MySQL Connector/J 5.1.49, which also supports MariaDB</source>
-        <translation>Verwenden Sie MySQL Connector/J 5.1.49, der auch MariaDB unterstützt</translation>
-    </message>
-    <message>
         <source>MariaDB Connector/J requires URL parameters</source>
         <translation>MariaDB Connector/J erfordert URL-Parameter</translation>
     </message>
     <message>
-        <source>Add %1 to the JDBC URL, or use MySQL Connector/J 5.1.49</source>
-        <translation>Fügen Sie der JDBC-URL %1 hinzu oder verwenden Sie MySQL Connector/J 5.1.49</translation>
-    </message>
-    <message>
-        <source>MariaDB Connector/J works</source>
-        <translation>MariaDB Connector/J funktioniert</translation>
-    </message>
-    <message>
         <source>Use Connector/J %1 or newer</source>
         <translation>Verwenden Sie Connector/J %1 oder neuer</translation>
-    </message>
-    <message>
-        <source>Add useSSL=false to the JDBC URL, or use Connector/J %1 or newer</source>
-        <translation>Fügen Sie der JDBC-URL useSSL=false hinzu oder verwenden Sie Connector/J %1 oder neuer</translation>
-    </message>
-    <message>
-        <source>Not every Connector/J can connect to %1</source>
-        <translation>Nicht jeder Connector/J kann sich mit %1 verbinden</translation>
-    </message>
-    <message>
-        <source>%1 supports no TLS version that Java accepts since 8u291</source>
-        <translation>%1 unterstützt keine TLS-Version, die Java seit 8u291 akzeptiert</translation>
     </message>
     <message>
         <source>The driver rejects %1 without encryption until another client has signed in</source>
@@ -3941,14 +3893,6 @@
     <message>
         <source>Add allowPublicKeyRetrieval=true to the JDBC URL</source>
         <translation>Fügen Sie der JDBC-URL allowPublicKeyRetrieval=true hinzu</translation>
-    </message>
-    <message>
-        <source>Connector/J 5.1 encrypts the connection only if the JDBC URL requires it</source>
-        <translation>Connector/J 5.1 verschlüsselt die Verbindung nur, wenn die JDBC-URL es verlangt</translation>
-    </message>
-    <message>
-        <source>Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</source>
-        <translation>Verwenden Sie Connector/J 5.1.49 und ersetzen Sie useSSL=false in der JDBC-URL durch useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</translation>
     </message>
     <message>
         <source>%1 is %2: its tables would fail with error %3</source>
@@ -3977,10 +3921,6 @@
     <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
         <translation>, oder erstellen Sie den fehlenden Ordner: svn mkdir --parents %1</translation>
-    </message>
-    <message>
-        <source>The nodes accept it, but this test does not. Add its issuer to the trusted certificates of this computer to test the rest</source>
-        <translation>Die Knoten akzeptieren es, dieser Test aber nicht. Fügen Sie den Aussteller den vertrauenswürdigen Zertifikaten dieses Computers hinzu, um den Rest zu testen</translation>
     </message>
     <message>
         <source>%1 is too old: 1.7 or newer is required</source>
@@ -4399,20 +4339,8 @@
         <translation>Benutzer und Datenbanken wurden nicht getestet</translation>
     </message>
     <message>
-        <source>Install Java on this computer, and choose the JDBC driver in the plan</source>
-        <translation>Installieren Sie Java auf diesem Computer und wählen Sie im Plan den JDBC-Treiber</translation>
-    </message>
-    <message>
-        <source>Install a JDK, and build DAS Setup again. This build lacks the program that runs JDBC drivers</source>
-        <translation>Installieren Sie ein JDK und bauen Sie DAS Setup erneut. Diesem Build fehlt das Programm, das JDBC-Treiber ausführt</translation>
-    </message>
-    <message>
         <source>%1 accepts connections</source>
         <translation>%1 nimmt Verbindungen an</translation>
-    </message>
-    <message>
-        <source>%1 needs a newer Java than this computer has</source>
-        <translation>%1 benötigt ein neueres Java als das auf diesem Computer</translation>
     </message>
     <message>
         <source>Choose a driver for the Java version of the nodes</source>
@@ -4421,10 +4349,6 @@
     <message>
         <source>%1 cannot connect to %2 as %3: %4</source>
         <translation>%1 kann als %3 keine Verbindung zu %2 herstellen: %4</translation>
-    </message>
-    <message>
-        <source>The servers will use the same driver, URL and user: %1</source>
-        <translation>Die Server werden denselben Treiber, dieselbe URL und denselben Benutzer verwenden: %1</translation>
     </message>
     <message>
         <source>%1 cannot connect to %2 within %3</source>
@@ -4495,24 +4419,8 @@
         <translation>Verwenden Sie PostgreSQL JDBC 42.2.29 mit Java 8 auf den Knoten. Für Java 7: Führen Sie SET password_encryption = &apos;md5&apos; aus, legen Sie das Passwort des Benutzers neu fest und verwenden Sie md5 in pg_hba.conf</translation>
     </message>
     <message>
-        <source>All drivers can sign in</source>
-        <translation>Alle Treiber können sich anmelden</translation>
-    </message>
-    <message>
-        <source>The user has a SCRAM password, which not every driver supports</source>
-        <translation>Der Benutzer hat ein SCRAM-Passwort, das nicht jeder Treiber unterstützt</translation>
-    </message>
-    <message>
         <source>%1 does not support SCRAM passwords, which the user has</source>
         <translation>%1 unterstützt keine SCRAM-Passwörter, der Benutzer hat aber eines</translation>
-    </message>
-    <message>
-        <source>%1 supports the user&apos;s SCRAM password</source>
-        <translation>%1 unterstützt das SCRAM-Passwort des Benutzers</translation>
-    </message>
-    <message>
-        <source>It requires Java 8 on the nodes</source>
-        <translation>Er erfordert Java 8 auf den Knoten</translation>
     </message>
     <message>
         <source>The role %1 cannot sign in</source>
@@ -5623,10 +5531,6 @@
     <message>
         <source>The password of %1 stays in %2; set a new one there</source>
         <translation>Das Passwort von %1 bleibt in %2; legen Sie dort ein neues fest</translation>
-    </message>
-    <message>
-        <source>%1 still contains the old address %2; change it there if it means this node</source>
-        <translation>%1 enthält noch die alte Adresse %2; ändern Sie sie dort, falls dieser Knoten gemeint ist</translation>
     </message>
     <message>
         <source>The keystore %1 is not copied; copy it from %2</source>
@@ -8166,10 +8070,6 @@
         <translation>Mit %1 verschlüsselt; dieser Computer hat das Zertifikat verifiziert</translation>
     </message>
     <message>
-        <source>The nodes must trust the certificate too, which was not tested</source>
-        <translation>Auch die Knoten müssen dem Zertifikat vertrauen; das wurde nicht getestet</translation>
-    </message>
-    <message>
         <source>%2 now presents another certificate than the verified one. The password of %1 was not sent</source>
         <translation>%2 zeigt jetzt ein anderes als das verifizierte Zertifikat vor. Das Passwort von %1 wurde nicht gesendet</translation>
     </message>
@@ -8417,10 +8317,6 @@
         <translation>ist ein symbolischer Link; verwenden Sie ein Produktpaket ohne Links, oder entpacken Sie es selbst auf den Knoten</translation>
     </message>
     <message>
-        <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation>Der Befehl prüft zuerst alle Knoten, zeigt, was sich ändern wird, und fragt nach, bevor er einen laufenden Server stoppt. Über SSH werden fehlende Datenbanken und Tabellen erstellt, und laufende Server starten nacheinander neu, wenn sich ihre Dateien geändert haben. Bereitgestellte Knoten behalten ihre Passwörter, sofern --secrets oder die Umgebung keine neuen enthält. Mit --local sind weder root noch Java noch ein Netzwerk nötig. Strg+C hält nach dem aktuellen Schritt an; derselbe Befehl setzt dort fort. Exit-Code 1: Auf einem Knoten ist ein Fehler aufgetreten, oder der Cluster funktioniert danach nicht.</translation>
-    </message>
-    <message>
         <source>Compared with the nodes.</source>
         <translation>Mit den Knoten verglichen.</translation>
     </message>
@@ -8495,10 +8391,6 @@
     <message>
         <source>Restart the node with DAS Setup, which starts it through the unit</source>
         <translation>Starten Sie den Knoten mit DAS Setup neu, das ihn über die Unit startet</translation>
-    </message>
-    <message>
-        <source>No node has a key of its own. To create one, run `das-setup keys` without --from-nodes</source>
-        <translation>Kein Knoten hat einen eigenen Schlüssel. Um einen zu erstellen, führen Sie `das-setup keys` ohne --from-nodes aus</translation>
     </message>
     <message>
         <source>%1 and %2 have different keys, so it is unknown which one the cluster should have. Copy the right keystore by hand</source>
@@ -9513,10 +9405,6 @@
         <translation>Ersetzen Sie ENTER-THE-PASSWORD durch das Passwort des Benutzers admin im Cluster, oder geben Sie einen anderen dort vorhandenen Benutzer ein.</translation>
     </message>
     <message>
-        <source>The node has a new host name</source>
-        <translation>Der Knoten hat einen neuen Hostnamen</translation>
-    </message>
-    <message>
         <source>While a receiver starts, the events that reach it can be lost without an error, including all that the publishers have queued.</source>
         <translation>Während ein Receiver startet, können eintreffende Ereignisse ohne Fehlermeldung verloren gehen, auch alle aus den Warteschlangen der Publisher.</translation>
     </message>
@@ -10369,10 +10257,6 @@
         <translation>das Produktpaket wurde aus %1 gelöscht</translation>
     </message>
     <message>
-        <source>To start a node with its roles, run this in its folder on its host: %1</source>
-        <translation>Um einen Knoten mit seinen Rollen zu starten, führen Sie auf seinem Host in seinem Ordner aus: %1</translation>
-    </message>
-    <message>
         <source>The folders that this deployment created are deleted, or renamed if they contain more than the product pack.</source>
         <translation>Die Ordner, die diese Bereitstellung angelegt hat, werden gelöscht, oder umbenannt, falls sie mehr als das Produktpaket enthalten.</translation>
     </message>
@@ -10467,10 +10351,6 @@
     <message>
         <source>Start together when the nodes above are running.</source>
         <translation>Starten gemeinsam, sobald die Knoten darüber laufen.</translation>
-    </message>
-    <message>
-        <source>Administrators of the existing nodes</source>
-        <translation>Administratoren der vorhandenen Knoten</translation>
     </message>
     <message>
         <source>Administrator of %1</source>
@@ -11212,20 +11092,8 @@
         <translation>Starten Sie die Analyzer neu. Wenn der Fehler wiederkehrt, lesen Sie das Log des Executors</translation>
     </message>
     <message>
-        <source>This has no effect with %1</source>
-        <translation>Dies hat mit %1 keine Wirkung</translation>
-    </message>
-    <message>
-        <source>This has no effect without %1</source>
-        <translation>Dies hat ohne %1 keine Wirkung</translation>
-    </message>
-    <message>
         <source>Correct these errors in %1, and repeat the command.</source>
         <translation>Beheben Sie diese Fehler in %1, und wiederholen Sie den Befehl.</translation>
-    </message>
-    <message>
-        <source>This has no effect, because SSH is not used</source>
-        <translation>Dies hat keine Wirkung, weil SSH nicht verwendet wird</translation>
     </message>
     <message>
         <source>Unknown ID %1. `das-setup explain` lists all IDs.</source>
@@ -11354,10 +11222,6 @@
     <message>
         <source>Install tzdata-legacy on the database server, or give this host a time zone with a current name</source>
         <translation>Installieren Sie tzdata-legacy auf dem Datenbankserver, oder geben Sie diesem Host eine Zeitzone mit aktuellem Namen</translation>
-    </message>
-    <message>
-        <source>Check the password, that the user may sign in from this host, and that the driver suits its Java</source>
-        <translation>Prüfen Sie das Passwort, ob sich der Benutzer von diesem Host anmelden darf, und ob der Treiber zu dessen Java passt</translation>
     </message>
     <message>
         <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET %2</source>
@@ -11804,30 +11668,6 @@
         <translation>neu gestartet, da Spark seine Anwendung verloren hatte</translation>
     </message>
     <message>
-        <source>The plan&apos;s JDBC driver replaces one that is newer, or whose version cannot be compared with it. An older driver may be unable to connect. To keep the driver of the nodes, remove the jar from the plan.</source>
-        <translation>Der JDBC-Treiber des Plans ersetzt einen, der neuer ist oder dessen Version sich nicht mit seiner vergleichen lässt. Ein älterer Treiber kann sich möglicherweise nicht verbinden. Um den Treiber der Knoten zu behalten, entfernen Sie die JAR-Datei aus dem Plan.</translation>
-    </message>
-    <message>
-        <source>Replace the driver with one that may be older?</source>
-        <translation>Treiber durch einen möglicherweise älteren ersetzen?</translation>
-    </message>
-    <message>
-        <source>Replace the driver with one that may be older</source>
-        <translation>Treiber durch einen möglicherweise älteren ersetzen</translation>
-    </message>
-    <message>
-        <source>The plan&apos;s JDBC driver replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the driver, remove the jar from the plan.</source>
-        <translation>Der JDBC-Treiber des Plans ersetzt einen, den sich alle Server von Enterprise Integrator in diesem Ordner teilen. Starten Sie auch die anderen neu, falls sie ihn verwenden. Um den Treiber zu behalten, entfernen Sie die JAR-Datei aus dem Plan.</translation>
-    </message>
-    <message>
-        <source>Replace the driver for the other servers too?</source>
-        <translation>Treiber auch für die anderen Server ersetzen?</translation>
-    </message>
-    <message>
-        <source>Replace the driver for the other servers too</source>
-        <translation>Treiber auch für die anderen Server ersetzen</translation>
-    </message>
-    <message>
         <source>restarts, because it is shutting down</source>
         <translation>startet neu, da er gerade heruntergefahren wird</translation>
     </message>
@@ -11856,14 +11696,6 @@
         <translation>Wählen Sie im Plan eine JAR-Datei. Die Bereitstellung entfernt die anderen</translation>
     </message>
     <message>
-        <source>A node has no driver yet, or its jars are not on this computer</source>
-        <translation>Ein Knoten hat noch keinen Treiber, oder seine JAR-Dateien sind nicht auf diesem Computer</translation>
-    </message>
-    <message>
-        <source>Change and restart one node at a time. For another time zone or cluster domain, stop all nodes first.</source>
-        <translation>Ändern Sie die Knoten einzeln und starten Sie sie jeweils neu. Für eine andere Zeitzone oder Cluster-Domäne stoppen Sie zuerst alle Knoten.</translation>
-    </message>
-    <message>
         <source>Remove %1 from %2 in %3. That option would keep Spark&apos;s executors from using the time zone %4</source>
         <translation>Entfernen Sie %1 aus %2 in %3. Diese Option würde die Executors von Spark daran hindern, die Zeitzone %4 zu verwenden</translation>
     </message>
@@ -11886,10 +11718,6 @@
     <message>
         <source>The time zone is %1 on the servers, but %2 in the plan</source>
         <translation>Die Zeitzone ist %1 auf den Servern, aber %2 im Plan</translation>
-    </message>
-    <message>
-        <source>The time zone has changed, so first stop the servers of all nodes: %1</source>
-        <translation>Die Zeitzone hat sich geändert, stoppen Sie daher zuerst die Server aller Knoten: %1</translation>
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every day.</source>
@@ -12046,10 +11874,6 @@
         <translation>Stoppen Sie alle Knoten, bevor Sie einen starten, denn Server mit den alten und den neuen Dateien dürfen nicht aufeinandertreffen</translation>
     </message>
     <message>
-        <source>Restart one node at a time</source>
-        <translation>Starten Sie die Knoten einzeln neu</translation>
-    </message>
-    <message>
         <source>%1, from bundles</source>
         <translation>%1, aus Bundles</translation>
     </message>
@@ -12060,10 +11884,6 @@
     <message>
         <source>An interrupted change of its files was finished first</source>
         <translation>Eine unterbrochene Änderung seiner Dateien wurde zuerst abgeschlossen</translation>
-    </message>
-    <message>
-        <source>To restart a running node, follow the first steps of its START-HERE.txt.</source>
-        <translation>Um einen laufenden Knoten neu zu starten, folgen Sie den ersten Schritten seiner START-HERE.txt.</translation>
     </message>
     <message>
         <source>Only the interrupted change was finished</source>
@@ -12319,16 +12139,8 @@
         <translation>Kopieren Sie zuerst jeden Ordner als %1 auf seinen Host.</translation>
     </message>
     <message>
-        <source>Stops the server for good, because the plan no longer has it.</source>
-        <translation>Stoppt den Server endgültig, da er nicht mehr im Plan enthalten ist.</translation>
-    </message>
-    <message>
         <source>Its earlier bundle is missing or damaged, so all its files count as changed</source>
         <translation>Sein früheres Bundle fehlt oder ist beschädigt, daher gelten alle seine Dateien als geändert</translation>
-    </message>
-    <message>
-        <source>These bundles have another database or Subversion password than the folders of: %1.</source>
-        <translation>Diese Bundles haben ein anderes Datenbank- oder Subversion-Passwort als die Ordner von: %1.</translation>
     </message>
     <message>
         <source>Testing the services</source>
@@ -12345,10 +12157,6 @@
     <message>
         <source>No configuration file was changed.</source>
         <translation>Keine Konfigurationsdatei wurde geändert.</translation>
-    </message>
-    <message>
-        <source>To prepare the host of a new node and start it, follow &quot;%1&quot; in its START-HERE.txt.</source>
-        <translation>Um den Host eines neuen Knotens vorzubereiten und den Knoten zu starten, folgen Sie „%1“ in seiner START-HERE.txt.</translation>
     </message>
     <message>
         <source>Only Java and the installation folders were checked</source>
@@ -12468,10 +12276,6 @@
     <message>
         <source>or deploys over SSH</source>
         <translation>oder stellt über SSH bereit</translation>
-    </message>
-    <message>
-        <source>Add these jars to the plan, and repeat this command. For bundles, --fetch-jars downloads them. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
-        <translation>Fügen Sie diese JAR-Dateien dem Plan hinzu, und wiederholen Sie diesen Befehl. Für Bundles lädt --fetch-jars sie herunter. Sonst muss der Administrator jedes Knotens sie hinzufügen, wie in START-HERE.txt beschrieben.</translation>
     </message>
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
@@ -12690,10 +12494,6 @@
         <translation>Tragen Sie die Namen aller HBase- und ZooKeeper-Hosts im DNS oder in der hosts-Datei ein. „Hosts prüfen“ auf der Seite „Knoten“ oder `das-setup deploy --check` testet die Verbindung von jedem Knoten aus</translation>
     </message>
     <message>
-        <source>Check address, port and firewall. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
-        <translation>Prüfen Sie Adresse, Port und Firewall. „Hosts prüfen“ auf der Seite „Knoten“ oder `das-setup deploy --check` testet die Verbindung von jedem Knoten aus</translation>
-    </message>
-    <message>
         <source>Check that all indexers run, then index those events again: click Index again on the Cluster page, or run `das-setup reindex`</source>
         <translation>Prüfen Sie, ob alle Indexer laufen, und indizieren Sie diese Ereignisse dann neu: Klicken Sie auf der Seite „Cluster“ auf „Neu indizieren“ oder führen Sie `das-setup reindex` aus</translation>
     </message>
@@ -12776,6 +12576,522 @@
     <message>
         <source>a backup of its edited files stays in das-setup-backup, and can contain passwords and the key</source>
         <translation>eine Sicherung seiner bearbeiteten Dateien bleibt in das-setup-backup und kann Passwörter und den Schlüssel enthalten</translation>
+    </message>
+    <message>
+        <source>%1 can only be used with %2</source>
+        <translation>%1 kann nur zusammen mit %2 verwendet werden</translation>
+    </message>
+    <message>
+        <source>Remove %1, because SSH is not used</source>
+        <translation>Entfernen Sie %1, da SSH nicht verwendet wird</translation>
+    </message>
+    <message>
+        <source>Prints the SQL that creates the databases and their user, or creates the databases</source>
+        <translation>Gibt das SQL aus, das die Datenbanken und ihren Benutzer erstellt, oder erstellt die Datenbanken</translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, and Java and a network only for --fetch-jars. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation>Der Befehl prüft zuerst alle Knoten, zeigt, was sich ändern wird, und fragt nach, bevor er einen laufenden Server stoppt. Über SSH werden fehlende Datenbanken und Tabellen erstellt, und laufende Server starten nacheinander neu, wenn sich ihre Dateien geändert haben. Bereitgestellte Knoten behalten ihre Passwörter, sofern --secrets oder die Umgebung keine neuen enthält. Mit --local braucht er keine root-Rechte, und Java und ein Netzwerk nur für --fetch-jars. Strg+C hält nach dem aktuellen Schritt an; derselbe Befehl macht dort weiter. Exit-Code 1: Ein Knoten ist fehlgeschlagen, oder der Cluster funktioniert danach nicht.</translation>
+    </message>
+    <message>
+        <source>Repeat this command with --fetch-jars, or after you have added these jars to the plan. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
+        <translation>Wiederholen Sie diesen Befehl mit --fetch-jars oder nachdem Sie diese JAR-Dateien zum Plan hinzugefügt haben. Andernfalls muss der Administrator jedes Knotens sie hinzufügen, wie in START-HERE.txt beschrieben.</translation>
+    </message>
+    <message>
+        <source>What changes</source>
+        <translation>Was sich ändert</translation>
+    </message>
+    <message>
+        <source>Choose a value for %1, and pass it for each node with --secrets FILE or %2. With --node, none is generated, because all nodes need the same one</source>
+        <translation>Wählen Sie einen Wert für %1 und übergeben Sie ihn für jeden Knoten mit --secrets FILE oder %2. Mit --node wird keiner erzeugt, da alle Knoten denselben brauchen</translation>
+    </message>
+    <message>
+        <source>Enter them as urlOptions of the connection in the plan</source>
+        <translation>Tragen Sie sie im Plan als urlOptions der Verbindung ein</translation>
+    </message>
+    <message>
+        <source>Enter them as driverJar and urlOptions of the connection in the plan, and %1 as driverClass. Then run `das-setup test --fetch-jars`</source>
+        <translation>Tragen Sie sie im Plan als driverJar und urlOptions der Verbindung ein und %1 als driverClass. Führen Sie dann `das-setup test --fetch-jars` aus</translation>
+    </message>
+    <message>
+        <source>The user and the password were not tested</source>
+        <translation>Benutzer und Passwort wurden nicht getestet</translation>
+    </message>
+    <message>
+        <source>Compression codec of Spark</source>
+        <translation>Komprimierungscodec von Spark</translation>
+    </message>
+    <message>
+        <source>%1 is a presenter in HA mode</source>
+        <translation>%1 ist ein Presenter im HA-Modus</translation>
+    </message>
+    <message>
+        <source>It never processes events, so it cannot take over from a worker. It stays a presenter, unless you change its roles.</source>
+        <translation>Er verarbeitet nie Ereignisse und kann daher nicht für einen Worker übernehmen. Er bleibt Presenter, sofern Sie seine Rollen nicht ändern.</translation>
+    </message>
+    <message>
+        <source>Send no events to it</source>
+        <translation>Senden Sie keine Ereignisse an ihn</translation>
+    </message>
+    <message>
+        <source>the compression codec of Spark</source>
+        <translation>der Komprimierungscodec von Spark</translation>
+    </message>
+    <message>
+        <source>has no configuration file of %1 in its place. Put the files below %2, in the same folders as on the server</source>
+        <translation>enthält keine Konfigurationsdatei von %1 am vorgesehenen Ort. Legen Sie die Dateien unter %2 ab, in denselben Ordnern wie auf dem Server</translation>
+    </message>
+    <message>
+        <source>No node has a key of its own in the JKS format. Copy a keystore of another format by hand. To create a key, run `das-setup keys` without --from-nodes</source>
+        <translation>Kein Knoten hat einen eigenen Schlüssel im JKS-Format. Kopieren Sie einen Keystore in einem anderen Format von Hand. Um einen Schlüssel zu erstellen, führen Sie `das-setup keys` ohne --from-nodes aus</translation>
+    </message>
+    <message>
+        <source>%1 still contains the old address %2 (lines: %3); change it there if it means this node</source>
+        <translation>%1 enthält noch die alte Adresse %2 (Zeilen: %3); ändern Sie sie dort, wenn dieser Knoten gemeint ist</translation>
+    </message>
+    <message>
+        <source>%1 is copied from %2, and still contains %3 (lines: %4); change it there if it means this node</source>
+        <translation>%1 wird von %2 kopiert und enthält noch %3 (Zeilen: %4); ändern Sie die Angabe dort, wenn dieser Knoten gemeint ist</translation>
+    </message>
+    <message>
+        <source>%1 could not start, because %2 has the line ends of Windows. Convert the file with dos2unix, or copy it from the original pack</source>
+        <translation>%1 konnte nicht starten, da %2 Windows-Zeilenenden hat. Konvertieren Sie die Datei mit dos2unix oder kopieren Sie sie aus dem Originalpaket</translation>
+    </message>
+    <message>
+        <source>The certificate of the nodes changes.</source>
+        <translation>Das Zertifikat der Knoten ändert sich.</translation>
+    </message>
+    <message>
+        <source>New jar: %1</source>
+        <translation>Neue JAR-Datei: %1</translation>
+    </message>
+    <message>
+        <source>Removed jar: %1</source>
+        <translation>Entfernte JAR-Datei: %1</translation>
+    </message>
+    <message>
+        <source>Changed files: %1</source>
+        <translation>Geänderte Dateien: %1</translation>
+    </message>
+    <message>
+        <source>Adapts the rules to the new list of ports.</source>
+        <translation>Passt die Regeln an die neue Portliste an.</translation>
+    </message>
+    <message>
+        <source>Follow START-HERE.txt as soon as the other nodes start or run.</source>
+        <translation>Folgen Sie START-HERE.txt, sobald die anderen Knoten starten oder laufen.</translation>
+    </message>
+    <message>
+        <source>Lets %1 start first, as START-HERE.txt describes.</source>
+        <translation>Lässt %1 zuerst starten, wie in START-HERE.txt beschrieben.</translation>
+    </message>
+    <message>
+        <source>Trust the new certificate before any node restarts, and keep the present one. Otherwise the publishers send nothing.</source>
+        <translation>Vertrauen Sie dem neuen Zertifikat, bevor ein Knoten neu startet, und behalten Sie das bisherige. Andernfalls senden die Publisher nichts.</translation>
+    </message>
+    <message>
+        <source>Install each zip on its node</source>
+        <translation>Jede ZIP-Datei auf ihrem Knoten installieren</translation>
+    </message>
+    <message>
+        <source>Its UPDATE.txt has the commands. This change needs no restart.</source>
+        <translation>Die Befehle stehen in der jeweiligen UPDATE.txt. Diese Änderung erfordert keinen Neustart.</translation>
+    </message>
+    <message>
+        <source>The servers keep running. Its UPDATE.txt has the commands for this step and for the restart.</source>
+        <translation>Die Server laufen weiter. Die Befehle für diesen Schritt und für den Neustart stehen in der jeweiligen UPDATE.txt.</translation>
+    </message>
+    <message>
+        <source>Its UPDATE.txt has the commands for the restart.</source>
+        <translation>Die Befehle für den Neustart stehen in der jeweiligen UPDATE.txt.</translation>
+    </message>
+    <message>
+        <source>Read the instructions in each changed folder</source>
+        <translation>Anweisungen in jedem geänderten Ordner lesen</translation>
+    </message>
+    <message>
+        <source>Close the event ports of all receivers</source>
+        <translation>Ereignisports aller Receiver schließen</translation>
+    </message>
+    <message>
+        <source>Otherwise events are lost while the servers start.</source>
+        <translation>Andernfalls gehen Ereignisse verloren, während die Server starten.</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>%1 neu starten</translation>
+    </message>
+    <message>
+        <source>The other nodes keep running.</source>
+        <translation>Die anderen Knoten laufen weiter.</translation>
+    </message>
+    <message>
+        <source>Stop all nodes</source>
+        <translation>Alle Knoten stoppen</translation>
+    </message>
+    <message>
+        <source>The cluster pauses for some minutes. It loses the counts of the last minute, the state of execution plans, and the events that exceed a publisher&apos;s queue.</source>
+        <translation>Der Cluster pausiert einige Minuten. Er verliert die Zählwerte der letzten Minute, den Zustand der Ausführungspläne und die Ereignisse, die nicht mehr in die Warteschlange eines Publishers passen.</translation>
+    </message>
+    <message>
+        <source>Nodes in two time zones would spoil the daily sums.</source>
+        <translation>Knoten in zwei Zeitzonen würden die Tagessummen verfälschen.</translation>
+    </message>
+    <message>
+        <source>Start all nodes</source>
+        <translation>Alle Knoten starten</translation>
+    </message>
+    <message>
+        <source>Wait until the start has ended.</source>
+        <translation>Warten Sie, bis der Start abgeschlossen ist.</translation>
+    </message>
+    <message>
+        <source>%1 starts first. No node waits for the end of another one&apos;s start.</source>
+        <translation>%1 startet zuerst. Kein Knoten wartet, bis der Start eines anderen abgeschlossen ist.</translation>
+    </message>
+    <message>
+        <source>Open the event ports</source>
+        <translation>Ereignisports öffnen</translation>
+    </message>
+    <message>
+        <source>Wait until all nodes have started.</source>
+        <translation>Warten Sie, bis alle Knoten gestartet sind.</translation>
+    </message>
+    <message>
+        <source>Wait until all nodes have started. Open those of %1 first, and the others a minute later.</source>
+        <translation>Warten Sie, bis alle Knoten gestartet sind. Öffnen Sie zuerst die Ports von %1 und eine Minute später die übrigen.</translation>
+    </message>
+    <message>
+        <source>Check the nodes</source>
+        <translation>Knoten prüfen</translation>
+    </message>
+    <message>
+        <source>Each administrator sends you the status of the node.</source>
+        <translation>Jeder Administrator sendet Ihnen den Status des Knotens.</translation>
+    </message>
+    <message>
+        <source>What to do</source>
+        <translation>Was zu tun ist</translation>
+    </message>
+    <message>
+        <source>Earlier changes have steps of their own, which the runbook lists. Make sure that they were done.</source>
+        <translation>Frühere Änderungen haben eigene Schritte, die das Runbook aufführt. Stellen Sie sicher, dass sie ausgeführt wurden.</translation>
+    </message>
+    <message>
+        <source>Stops the server for good, because the plan no longer has it. The last section of its UPDATE.txt has the commands.</source>
+        <translation>Stoppt den Server endgültig, da er nicht mehr im Plan steht. Die Befehle stehen im letzten Abschnitt seiner UPDATE.txt.</translation>
+    </message>
+    <message>
+        <source>Passes its shards to the other indexers, or searches can miss events. Then clears its passwords and its key.</source>
+        <translation>Übergibt seine Shards an die anderen Indexer, sonst können Suchen Ereignisse übersehen. Löscht dann seine Passwörter und seinen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Clears its passwords and its key.</source>
+        <translation>Löscht seine Passwörter und seinen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The password is right, and the databases exist.</source>
+        <translation>Das Passwort ist richtig, und die Datenbanken sind vorhanden.</translation>
+    </message>
+    <message>
+        <source>The nodes&apos; driver was not run.</source>
+        <translation>Der Treiber der Knoten wurde nicht ausgeführt.</translation>
+    </message>
+    <message>
+        <source>These bundles have another database or Subversion password than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept service-password. Otherwise, create the bundles again with the current password.</source>
+        <translation>Diese Bundles haben ein anderes Datenbank- oder Subversion-Passwort als die Dateien oder die früheren Bundles von: %1. Wenn das beabsichtigt ist, bitten Sie deren Administratoren, mit --accept service-password zu installieren. Erstellen Sie die Bundles andernfalls erneut mit dem aktuellen Passwort.</translation>
+    </message>
+    <message>
+        <source>The nodes get another key. All publishers must trust its certificate before any node restarts, or they send no events. Passwords that the servers have encrypted with the present key must be entered again. The page &quot;The cluster&apos;s key pair&quot; of the guide has the steps.</source>
+        <translation>Die Knoten erhalten einen anderen Schlüssel. Alle Publisher müssen seinem Zertifikat vertrauen, bevor ein Knoten neu startet, sonst senden sie keine Ereignisse. Passwörter, die die Server mit dem bisherigen Schlüssel verschlüsselt haben, müssen erneut eingegeben werden. Die Schritte stehen auf der Seite „The cluster&apos;s key pair“ der Anleitung.</translation>
+    </message>
+    <message>
+        <source>The servers return to their earlier databases, and no longer show what they have stored since. DAS Setup copies no data.</source>
+        <translation>Die Server kehren zu ihren früheren Datenbanken zurück und zeigen nicht mehr, was sie seitdem gespeichert haben. DAS Setup kopiert keine Daten.</translation>
+    </message>
+    <message>
+        <source>The earlier registry mounts delete the dashboards and settings in the local registries.</source>
+        <translation>Die früheren Registry-Mounts löschen die Dashboards und Einstellungen in den lokalen Registrys.</translation>
+    </message>
+    <message>
+        <source>The Subversion URL changes, but a server keeps the URL of its working copy until you run &quot;svn relocate&quot; there.</source>
+        <translation>Die Subversion-URL ändert sich, aber ein Server behält die URL seiner Arbeitskopie, bis Sie dort „svn relocate“ ausführen.</translation>
+    </message>
+    <message>
+        <source>Delete older events from now on?</source>
+        <translation>Ältere Ereignisse ab jetzt löschen?</translation>
+    </message>
+    <message>
+        <source>Change the administrator&apos;s password?</source>
+        <translation>Administratorpasswort ändern?</translation>
+    </message>
+    <message>
+        <source>Change the password of a database or of Subversion?</source>
+        <translation>Passwort einer Datenbank oder von Subversion ändern?</translation>
+    </message>
+    <message>
+        <source>Change the JDBC driver or the SVN client libraries?</source>
+        <translation>JDBC-Treiber oder SVN-Clientbibliotheken ändern?</translation>
+    </message>
+    <message>
+        <source>Change the Subversion URL?</source>
+        <translation>Subversion-URL ändern?</translation>
+    </message>
+    <message>
+        <source>Compared with the folders that were written on %1.</source>
+        <translation>Verglichen mit den Ordnern, die am %1 geschrieben wurden.</translation>
+    </message>
+    <message>
+        <source>Nothing differs from the folders that were written on %1.</source>
+        <translation>Nichts weicht von den Ordnern ab, die am %1 geschrieben wurden.</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s JDBC driver or SVN client library replaces one that is newer, or whose version cannot be compared with it. An older jar may be unable to connect. To keep the jar of the nodes, remove the other from the plan.</source>
+        <translation>Der JDBC-Treiber oder die SVN-Clientbibliothek des Plans ersetzt eine JAR-Datei, die neuer ist oder deren Version sich nicht damit vergleichen lässt. Eine ältere JAR-Datei kann sich möglicherweise nicht verbinden. Um die JAR-Datei der Knoten zu behalten, entfernen Sie die andere aus dem Plan.</translation>
+    </message>
+    <message>
+        <source>Replace the jar with one that may be older?</source>
+        <translation>JAR-Datei durch eine möglicherweise ältere ersetzen?</translation>
+    </message>
+    <message>
+        <source>Replace the jar with one that may be older</source>
+        <translation>JAR-Datei durch eine möglicherweise ältere ersetzen</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s JDBC driver or SVN client library replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the jar, remove the other from the plan.</source>
+        <translation>Der JDBC-Treiber oder die SVN-Clientbibliothek des Plans ersetzt eine JAR-Datei, die alle Server von Enterprise Integrator in diesem Ordner gemeinsam nutzen. Starten Sie auch die anderen neu, wenn sie sie verwenden. Um die JAR-Datei zu behalten, entfernen Sie die andere aus dem Plan.</translation>
+    </message>
+    <message>
+        <source>Replace the jar for the other servers too?</source>
+        <translation>JAR-Datei auch für die anderen Server ersetzen?</translation>
+    </message>
+    <message>
+        <source>Replace the jar for the other servers too</source>
+        <translation>JAR-Datei auch für die anderen Server ersetzen</translation>
+    </message>
+    <message>
+        <source>%1 is not on this computer yet</source>
+        <translation>%1 ist noch nicht auf diesem Computer</translation>
+    </message>
+    <message>
+        <source>%1 ignores the URL parameter sslMode</source>
+        <translation>%1 ignoriert den URL-Parameter sslMode</translation>
+    </message>
+    <message>
+        <source>The nodes would not encrypt or verify as the parameter demands.</source>
+        <translation>Die Knoten würden die Verbindung nicht so verschlüsseln oder prüfen, wie er es vorgibt.</translation>
+    </message>
+    <message>
+        <source>Use %1 with %2</source>
+        <translation>%1 mit %2 verwenden</translation>
+    </message>
+    <message>
+        <source>The private key may be one that WSO2 has published</source>
+        <translation>Der private Schlüssel könnte einer sein, den WSO2 veröffentlicht hat</translation>
+    </message>
+    <message>
+        <source>Its certificate has WSO2&apos;s subject, but the key is none of the known default keys. DAS Setup protects it as your own.</source>
+        <translation>Sein Zertifikat nennt WSO2 als Inhaber, aber der Schlüssel ist keiner der bekannten Standardschlüssel. DAS Setup schützt ihn wie Ihren eigenen.</translation>
+    </message>
+    <message>
+        <source>If you have not created this key yourself, give the cluster a new key pair</source>
+        <translation>Wenn Sie diesen Schlüssel nicht selbst erstellt haben, geben Sie dem Cluster ein neues Schlüsselpaar</translation>
+    </message>
+    <message>
+        <source>%1 has the line ends of Windows in %2</source>
+        <translation>%1 hat Windows-Zeilenenden in %2</translation>
+    </message>
+    <message>
+        <source>The shell cannot run that script, so the server does not start.</source>
+        <translation>Die Shell kann dieses Skript nicht ausführen, daher startet der Server nicht.</translation>
+    </message>
+    <message>
+        <source>Convert the file with dos2unix, or copy it from the original pack</source>
+        <translation>Konvertieren Sie die Datei mit dos2unix oder kopieren Sie sie aus dem Originalpaket</translation>
+    </message>
+    <message>
+        <source>Spark has no codec &quot;%1&quot;</source>
+        <translation>Spark hat keinen Codec „%1“</translation>
+    </message>
+    <message>
+        <source>Spark would fail to start.</source>
+        <translation>Der Start von Spark würde fehlschlagen.</translation>
+    </message>
+    <message>
+        <source>To restart a running node, follow its UPDATE.txt.</source>
+        <translation>Um einen laufenden Knoten neu zu starten, folgen Sie seiner UPDATE.txt.</translation>
+    </message>
+    <message>
+        <source>To prepare the host of a new node and start it, follow its START-HERE.txt.</source>
+        <translation>Um den Host eines neuen Knotens vorzubereiten und den Knoten zu starten, folgen Sie seiner START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Encrypt the connection</source>
+        <translation>Verbindung verschlüsseln</translation>
+    </message>
+    <message>
+        <source>Check the user and the password</source>
+        <translation>Prüfen Sie Benutzer und Passwort</translation>
+    </message>
+    <message>
+        <source>The driver has signed in</source>
+        <translation>Der Treiber hat sich angemeldet</translation>
+    </message>
+    <message>
+        <source>Requires the driver</source>
+        <translation>Setzt den Treiber voraus</translation>
+    </message>
+    <message>
+        <source>The nodes must trust the certificate too. Only the check of the driver tests that</source>
+        <translation>Auch die Knoten müssen dem Zertifikat vertrauen. Das testet nur die Prüfung des Treibers</translation>
+    </message>
+    <message>
+        <source>Not all region servers were tested, because the time was up</source>
+        <translation>Nicht alle RegionServer wurden getestet, da die Zeit abgelaufen war</translation>
+    </message>
+    <message>
+        <source>Allow more time for the test</source>
+        <translation>Geben Sie dem Test mehr Zeit</translation>
+    </message>
+    <message>
+        <source>The driver was not run: %1</source>
+        <translation>Der Treiber wurde nicht ausgeführt: %1</translation>
+    </message>
+    <message>
+        <source>this computer has no trusted copy of its jar</source>
+        <translation>dieser Computer hat keine JAR-Datei des Treibers, die ausgeführt werden darf</translation>
+    </message>
+    <message>
+        <source>Click Download or choose the nodes&apos; jar on the Databases page, or run `das-setup test --fetch-jars`</source>
+        <translation>Klicken Sie auf der Seite „Datenbanken“ auf „Herunterladen“ oder wählen Sie dort die JAR-Datei der Knoten, oder führen Sie `das-setup test --fetch-jars` aus</translation>
+    </message>
+    <message>
+        <source>this build lacks the program for that</source>
+        <translation>diesem Build fehlt das Programm dafür</translation>
+    </message>
+    <message>
+        <source>Install a JDK, and build DAS Setup again</source>
+        <translation>Installieren Sie ein JDK und kompilieren Sie DAS Setup erneut</translation>
+    </message>
+    <message>
+        <source>this computer has no Java</source>
+        <translation>dieser Computer hat kein Java</translation>
+    </message>
+    <message>
+        <source>Install Java 8 or later, and test again</source>
+        <translation>Installieren Sie Java 8 oder neuer und testen Sie erneut</translation>
+    </message>
+    <message>
+        <source>%1 needs a newer Java than the nodes have</source>
+        <translation>%1 braucht ein neueres Java als das der Knoten</translation>
+    </message>
+    <message>
+        <source>Import the certificate of the server&apos;s authority (CA) into client-truststore.jks of the product pack or of each node</source>
+        <translation>Importieren Sie das Zertifikat der Zertifizierungsstelle (CA) des Servers in client-truststore.jks des Produktpakets oder jedes Knotens</translation>
+    </message>
+    <message>
+        <source>no database exists yet</source>
+        <translation>es gibt noch keine Datenbank</translation>
+    </message>
+    <message>
+        <source>Create the databases, and test again</source>
+        <translation>Erstellen Sie die Datenbanken und testen Sie erneut</translation>
+    </message>
+    <message>
+        <source>it needs certificates or host names that only the nodes have</source>
+        <translation>er braucht Zertifikate oder Hostnamen, die nur die Knoten haben</translation>
+    </message>
+    <message>
+        <source>After the first start, look for errors of the database in a node&apos;s log</source>
+        <translation>Suchen Sie nach dem ersten Start im Log eines Knotens nach Datenbankfehlern</translation>
+    </message>
+    <message>
+        <source>Check the password, and that the user may sign in from this host</source>
+        <translation>Prüfen Sie das Passwort und ob sich der Benutzer von diesem Host aus anmelden darf</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page, or run `das-setup test`. Also check the privileges of the user from this host</source>
+        <translation>Testen Sie die Verbindung auf der Seite „Datenbanken“ oder führen Sie `das-setup test` aus. Prüfen Sie auch die Rechte des Benutzers von diesem Host aus</translation>
+    </message>
+    <message>
+        <source>%1 rejects some time zones of the database host, such as daylight saving time</source>
+        <translation>%1 lehnt manche Zeitzonen des Datenbankhosts ab, etwa die der Sommerzeit</translation>
+    </message>
+    <message>
+        <source>Use Connector/J 8.0.23 or newer, or add that host&apos;s time zone to the JDBC URL, as in serverTimezone=Europe/Berlin</source>
+        <translation>Verwenden Sie Connector/J 8.0.23 oder neuer, oder fügen Sie der JDBC-URL die Zeitzone dieses Hosts hinzu, etwa serverTimezone=Europe/Berlin</translation>
+    </message>
+    <message>
+        <source>%1 does not report the database as MySQL, so analytics will not recognize it</source>
+        <translation>%1 meldet die Datenbank nicht als MySQL, daher wird Analytics sie nicht erkennen</translation>
+    </message>
+    <message>
+        <source>Add useMysqlMetadata=true to the JDBC URL, or use MySQL Connector/J</source>
+        <translation>Fügen Sie der JDBC-URL useMysqlMetadata=true hinzu oder verwenden Sie MySQL Connector/J</translation>
+    </message>
+    <message>
+        <source>The driver encrypts the connection only if the JDBC URL requires it</source>
+        <translation>Der Treiber verschlüsselt die Verbindung nur, wenn die JDBC-URL es verlangt</translation>
+    </message>
+    <message>
+        <source>The driver does not encrypt a connection, although the URL parameters ask for that</source>
+        <translation>Der Treiber verschlüsselt eine Verbindung nicht, obwohl die URL-Parameter es verlangen</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page, or run `das-setup test`. The test offers a driver and URL parameters that work</source>
+        <translation>Testen Sie die Verbindung auf der Seite „Datenbanken“ oder führen Sie `das-setup test` aus. Der Test bietet einen Treiber und URL-Parameter an, die funktionieren</translation>
+    </message>
+    <message>
+        <source>Turn on TLS on the server, or remove these parameters from the JDBC URL</source>
+        <translation>Aktivieren Sie TLS auf dem Server oder entfernen Sie diese Parameter aus der JDBC-URL</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need %1 and the URL parameters %2</source>
+        <translation>Um die Verbindung zu verschlüsseln, brauchen die Knoten %1 und die URL-Parameter %2</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need the URL parameters %1</source>
+        <translation>Um die Verbindung zu verschlüsseln, brauchen die Knoten die URL-Parameter %1</translation>
+    </message>
+    <message>
+        <source>The driver connects only to the primary server</source>
+        <translation>Der Treiber verbindet sich nur mit dem primären Server</translation>
+    </message>
+    <message>
+        <source>The nodes accept it, but this test does not. To test the rest, set the environment variable SSL_CERT_FILE to a PEM file with its issuer</source>
+        <translation>Die Knoten akzeptieren es, dieser Test aber nicht. Um den Rest zu testen, setzen Sie die Umgebungsvariable SSL_CERT_FILE auf eine PEM-Datei mit seinem Aussteller</translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall, and the driver of an encrypted connection. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>Prüfen Sie Adresse, Port und Firewall sowie bei einer verschlüsselten Verbindung den Treiber. „Hosts prüfen“ auf der Seite „Knoten“ oder `das-setup deploy --check` testet die Verbindung von jedem Knoten aus</translation>
+    </message>
+    <message>
+        <source>These bundles have another database or Subversion password than the folders of: %1.</source>
+        <translation>Diese Bundles haben ein anderes Datenbank- oder Subversion-Passwort als die Ordner von: %1.</translation>
+    </message>
+    <message>
+        <source>The nodes would fail in the same way. Check the URL parameters and the version of the driver</source>
+        <translation>Die Knoten würden ebenso scheitern. Prüfen Sie die URL-Parameter und die Version des Treibers</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need other URL parameters.</source>
+        <translation>Um die Verbindung zu verschlüsseln, brauchen die Knoten andere URL-Parameter.</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need %1 and other URL parameters.</source>
+        <translation>Um die Verbindung zu verschlüsseln, brauchen die Knoten %1 und andere URL-Parameter.</translation>
+    </message>
+    <message>
+        <source>Follow the node&apos;s UPDATE.txt, or restart it with DAS Setup</source>
+        <translation>Folgen Sie der UPDATE.txt des Knotens, oder starten Sie ihn mit DAS Setup neu</translation>
+    </message>
+    <message>
+        <source>%1 had no earlier bundles of this plan, so nothing was compared. To name a change and its steps, use the folder of the last set.</source>
+        <translation>%1 enthielt keine früheren Bundles dieses Plans, daher wurde nichts verglichen. Um eine Änderung und ihre Schritte zu nennen, verwenden Sie den Ordner des letzten Satzes.</translation>
+    </message>
+    <message>
+        <source>The key of the nodes changes, so passwords that they have encrypted must be entered again.</source>
+        <translation>Der Schlüssel der Knoten ändert sich, daher müssen die von ihnen verschlüsselten Passwörter neu eingegeben werden.</translation>
     </message>
 </context>
 <context>
@@ -12969,6 +13285,22 @@
         <source>The administrator of each node installs its new zip.</source>
         <translation>Der Administrator jedes Knotens installiert dessen neue ZIP-Datei.</translation>
     </message>
+    <message>
+        <source>Choose another folder</source>
+        <translation>Wählen Sie einen anderen Ordner</translation>
+    </message>
+    <message>
+        <source>%1 contains the bundles of another plan.</source>
+        <translation>%1 enthält die Bundles eines anderen Plans.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bundles with %1</source>
+        <comment>with 3 changes</comment>
+        <translation>
+            <numerusform>%n Bundle mit %1</numerusform>
+            <numerusform>%n Bundles mit %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::ChangeList</name>
@@ -13111,6 +13443,10 @@ vorher: %2</translation>
     <message>
         <source>Show passw&amp;ords</source>
         <translation>&amp;Passwörter anzeigen</translation>
+    </message>
+    <message>
+        <source>This file is copied from %1 without a change.</source>
+        <translation>Diese Datei wird unverändert von %1 kopiert.</translation>
     </message>
 </context>
 <context>
@@ -13919,10 +14255,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Zur Seite „%1“</translation>
     </message>
     <message>
-        <source>Who gets what, in this order</source>
-        <translation>Wer was erhält, in dieser Reihenfolge</translation>
-    </message>
-    <message>
         <source>Open &amp;runbook</source>
         <translation>&amp;Runbook öffnen</translation>
     </message>
@@ -14389,10 +14721,6 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Um zu früheren Einstellungen zurückzukehren, stellen Sie einen früheren Plan bereit.</translation>
     </message>
     <message>
-        <source>The deployments that are in effect and the last bundles, newest first.</source>
-        <translation>Die wirksamen Bereitstellungen und die letzten Bundles, die neuesten zuerst.</translation>
-    </message>
-    <message>
         <source>Folders on this computer: %1</source>
         <translation>Ordner auf diesem Computer: %1</translation>
     </message>
@@ -14401,8 +14729,24 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <translation>Bundles: %1</translation>
     </message>
     <message>
-        <source>They are in %1. No node was seen to have installed them.</source>
-        <translation>Sie liegen in %1. Auf keinem Knoten wurde ihre Installation festgestellt.</translation>
+        <source>The first installation of: %1</source>
+        <translation>Die Erstinstallation von: %1</translation>
+    </message>
+    <message>
+        <source>They were created in %1.</source>
+        <translation>Sie wurden in %1 erstellt.</translation>
+    </message>
+    <message>
+        <source>To take them back, run this in the folder of each node, and restart as UPDATE.txt describes: %1</source>
+        <translation>Um sie zurückzunehmen, führen Sie dies im Ordner jedes Knotens aus und starten Sie neu, wie in UPDATE.txt beschrieben: %1</translation>
+    </message>
+    <message>
+        <source>The deployments that are in effect and the sets of bundles, newest first.</source>
+        <translation>Die wirksamen Bereitstellungen und die Bundle-Sätze, neueste zuerst.</translation>
+    </message>
+    <message>
+        <source>No node was seen to have installed them.</source>
+        <translation>Bei keinem Knoten wurde festgestellt, dass er sie installiert hat.</translation>
     </message>
 </context>
 <context>
@@ -16111,6 +16455,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
         <source>The cluster&apos;s key is in %1. Back up that folder.</source>
         <translation>Der Schlüssel des Clusters liegt in %1. Sichern Sie diesen Ordner.</translation>
     </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
 </context>
 <context>
     <name>das::ReviewView</name>
@@ -17657,6 +18005,10 @@ Liegen die Datenbanken auf mehreren Servern, fügen Sie unter „Weitere Optione
     <message>
         <source>A setting of the connection pool</source>
         <translation>Eine Einstellung des Verbindungspools</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s default codec fails if /tmp is mounted with noexec</source>
+        <translation>Der Standardcodec von Spark schlägt fehl, wenn /tmp mit noexec eingehängt ist</translation>
     </message>
 </context>
 </TS>

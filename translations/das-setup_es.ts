@@ -932,10 +932,6 @@
         <translation>HBase no tiene ningún servidor de región</translation>
     </message>
     <message>
-        <source>The time was up</source>
-        <translation>Se agotó el tiempo</translation>
-    </message>
-    <message>
         <source>ZooKeeper does not know the HBase servers</source>
         <translation>Los servidores HBase no constan en ZooKeeper</translation>
     </message>
@@ -1252,24 +1248,12 @@
         <translation>Los parámetros de URL exigen cifrado, que el servidor no admite</translation>
     </message>
     <message>
-        <source>The plan has no driver class</source>
-        <translation>El plan no tiene clase de controlador</translation>
-    </message>
-    <message>
-        <source>Use com.mysql.jdbc.Driver, or %1 from Connector/J 8 on</source>
-        <translation>Use com.mysql.jdbc.Driver, o %1 a partir de Connector/J 8</translation>
-    </message>
-    <message>
         <source>%1 does not contain the class %2</source>
         <translation>%1 no contiene la clase %2</translation>
     </message>
     <message>
         <source>%1 is too old for %2</source>
         <translation>%1 es demasiado antiguo para %2</translation>
-    </message>
-    <message>
-        <source>%1 works with %2</source>
-        <translation>%1 funciona con %2</translation>
     </message>
     <message>
         <source>Access denied for %1 on %2: wrong user or password</source>
@@ -1346,10 +1330,6 @@
     <message>
         <source>%2 accepts only encrypted connections</source>
         <translation>%2 solo acepta conexiones cifradas</translation>
-    </message>
-    <message>
-        <source>Remove useSSL=false from the JDBC URL</source>
-        <translation>Quite useSSL=false de la URL JDBC</translation>
     </message>
     <message>
         <source>%1 uses a sign-in method that is not available here: %3</source>
@@ -3571,10 +3551,6 @@
         <translation>Archivo JSON con las contraseñas, que solo usted puede leer</translation>
     </message>
     <message>
-        <source>Prints the SQL that creates the databases, or creates them</source>
-        <translation>Muestra el SQL que crea las bases de datos, o las crea</translation>
-    </message>
-    <message>
         <source>Draws the cluster as an SVG file</source>
         <translation>Dibuja el clúster en un archivo SVG</translation>
     </message>
@@ -3903,36 +3879,12 @@
         <translation>DataNodes</translation>
     </message>
     <message>
-        <source>Use MySQL Connector/J 5.1.49, which also supports MariaDB</source>
-        <translation>Use MySQL Connector/J 5.1.49, que también admite MariaDB</translation>
-    </message>
-    <message>
         <source>MariaDB Connector/J requires URL parameters</source>
         <translation>MariaDB Connector/J requiere parámetros de URL</translation>
     </message>
     <message>
-        <source>Add %1 to the JDBC URL, or use MySQL Connector/J 5.1.49</source>
-        <translation>Agregue %1 a la URL JDBC o use MySQL Connector/J 5.1.49</translation>
-    </message>
-    <message>
-        <source>MariaDB Connector/J works</source>
-        <translation>MariaDB Connector/J funciona</translation>
-    </message>
-    <message>
         <source>Use Connector/J %1 or newer</source>
         <translation>Use Connector/J %1 o posterior</translation>
-    </message>
-    <message>
-        <source>Add useSSL=false to the JDBC URL, or use Connector/J %1 or newer</source>
-        <translation>Agregue useSSL=false a la URL JDBC o use Connector/J %1 o posterior</translation>
-    </message>
-    <message>
-        <source>Not every Connector/J can connect to %1</source>
-        <translation>No todas las versiones de Connector/J pueden conectarse a %1</translation>
-    </message>
-    <message>
-        <source>%1 supports no TLS version that Java accepts since 8u291</source>
-        <translation>%1 no admite ninguna versión de TLS que Java acepte desde 8u291</translation>
     </message>
     <message>
         <source>The driver rejects %1 without encryption until another client has signed in</source>
@@ -3941,14 +3893,6 @@
     <message>
         <source>Add allowPublicKeyRetrieval=true to the JDBC URL</source>
         <translation>Agregue allowPublicKeyRetrieval=true a la URL JDBC</translation>
-    </message>
-    <message>
-        <source>Connector/J 5.1 encrypts the connection only if the JDBC URL requires it</source>
-        <translation>Connector/J 5.1 solo cifra la conexión si la URL JDBC lo exige</translation>
-    </message>
-    <message>
-        <source>Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</source>
-        <translation>Use Connector/J 5.1.49 y reemplace useSSL=false en la URL JDBC por useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</translation>
     </message>
     <message>
         <source>%1 is %2: its tables would fail with error %3</source>
@@ -3977,10 +3921,6 @@
     <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
         <translation>, o cree la carpeta que falta: svn mkdir --parents %1</translation>
-    </message>
-    <message>
-        <source>The nodes accept it, but this test does not. Add its issuer to the trusted certificates of this computer to test the rest</source>
-        <translation>Los nodos lo aceptan, pero esta prueba no. Agregue su emisor a los certificados de confianza de este equipo para probar el resto</translation>
     </message>
     <message>
         <source>%1 is too old: 1.7 or newer is required</source>
@@ -4399,20 +4339,8 @@
         <translation>No se probaron el usuario ni las bases de datos</translation>
     </message>
     <message>
-        <source>Install Java on this computer, and choose the JDBC driver in the plan</source>
-        <translation>Instale Java en este equipo y elija el controlador JDBC en el plan</translation>
-    </message>
-    <message>
-        <source>Install a JDK, and build DAS Setup again. This build lacks the program that runs JDBC drivers</source>
-        <translation>Instale un JDK y vuelva a compilar DAS Setup. A esta compilación le falta el programa que ejecuta los controladores JDBC</translation>
-    </message>
-    <message>
         <source>%1 accepts connections</source>
         <translation>%1 acepta conexiones</translation>
-    </message>
-    <message>
-        <source>%1 needs a newer Java than this computer has</source>
-        <translation>%1 necesita un Java más reciente que el de este equipo</translation>
     </message>
     <message>
         <source>Choose a driver for the Java version of the nodes</source>
@@ -4421,10 +4349,6 @@
     <message>
         <source>%1 cannot connect to %2 as %3: %4</source>
         <translation>%1 no puede conectarse a %2 como %3: %4</translation>
-    </message>
-    <message>
-        <source>The servers will use the same driver, URL and user: %1</source>
-        <translation>Los servidores usarán el mismo controlador, URL y usuario: %1</translation>
     </message>
     <message>
         <source>%1 cannot connect to %2 within %3</source>
@@ -4495,24 +4419,8 @@
         <translation>Use PostgreSQL JDBC 42.2.29 con Java 8 en los nodos. Para Java 7, ejecute SET password_encryption = &apos;md5&apos;, vuelva a establecer la contraseña del usuario y use md5 en pg_hba.conf</translation>
     </message>
     <message>
-        <source>All drivers can sign in</source>
-        <translation>Todos los controladores pueden iniciar sesión</translation>
-    </message>
-    <message>
-        <source>The user has a SCRAM password, which not every driver supports</source>
-        <translation>El usuario tiene una contraseña SCRAM, que no todos los controladores admiten</translation>
-    </message>
-    <message>
         <source>%1 does not support SCRAM passwords, which the user has</source>
         <translation>%1 no admite contraseñas SCRAM, como la que tiene el usuario</translation>
-    </message>
-    <message>
-        <source>%1 supports the user&apos;s SCRAM password</source>
-        <translation>%1 admite la contraseña SCRAM del usuario</translation>
-    </message>
-    <message>
-        <source>It requires Java 8 on the nodes</source>
-        <translation>Requiere Java 8 en los nodos</translation>
     </message>
     <message>
         <source>The role %1 cannot sign in</source>
@@ -5623,10 +5531,6 @@
     <message>
         <source>The password of %1 stays in %2; set a new one there</source>
         <translation>La contraseña de %1 permanece en %2; establezca allí una nueva</translation>
-    </message>
-    <message>
-        <source>%1 still contains the old address %2; change it there if it means this node</source>
-        <translation>%1 aún contiene la dirección anterior %2; cámbiela allí si se refiere a este nodo</translation>
     </message>
     <message>
         <source>The keystore %1 is not copied; copy it from %2</source>
@@ -8166,10 +8070,6 @@
         <translation>Cifrada con %1; este equipo verificó el certificado</translation>
     </message>
     <message>
-        <source>The nodes must trust the certificate too, which was not tested</source>
-        <translation>Los nodos también deben confiar en el certificado, lo cual no se probó</translation>
-    </message>
-    <message>
         <source>%2 now presents another certificate than the verified one. The password of %1 was not sent</source>
         <translation>%2 presenta ahora un certificado distinto del verificado. La contraseña de %1 no se envió</translation>
     </message>
@@ -8417,10 +8317,6 @@
         <translation>es un enlace simbólico; use un paquete del producto sin enlaces o descomprímalo usted mismo en los nodos</translation>
     </message>
     <message>
-        <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation>Primero comprueba todos los nodos, muestra lo que cambiará y pregunta antes de detener un servidor en ejecución. Por SSH, se crean las bases de datos y las tablas que faltan, y los servidores en ejecución se reinician uno tras otro si sus archivos cambiaron. Los nodos desplegados conservan sus contraseñas, salvo que --secrets o el entorno contengan otras nuevas. Con --local, no necesita root, Java ni red. Ctrl-C lo detiene tras el paso actual; el mismo comando reanuda desde ahí. Código de salida 1: falló un nodo o el clúster no funciona después.</translation>
-    </message>
-    <message>
         <source>Compared with the nodes.</source>
         <translation>Comparado con los nodos.</translation>
     </message>
@@ -8495,10 +8391,6 @@
     <message>
         <source>Restart the node with DAS Setup, which starts it through the unit</source>
         <translation>Reinicie el nodo con DAS Setup, que lo inicia mediante la unidad</translation>
-    </message>
-    <message>
-        <source>No node has a key of its own. To create one, run `das-setup keys` without --from-nodes</source>
-        <translation>Ningún nodo tiene una clave propia. Para crear una, ejecute `das-setup keys` sin --from-nodes</translation>
     </message>
     <message>
         <source>%1 and %2 have different keys, so it is unknown which one the cluster should have. Copy the right keystore by hand</source>
@@ -9513,10 +9405,6 @@
         <translation>Reemplace ENTER-THE-PASSWORD por la contraseña del usuario admin del clúster, o introduzca otro usuario que exista allí.</translation>
     </message>
     <message>
-        <source>The node has a new host name</source>
-        <translation>El nodo tiene un nombre de host nuevo</translation>
-    </message>
-    <message>
         <source>While a receiver starts, the events that reach it can be lost without an error, including all that the publishers have queued.</source>
         <translation>Mientras se inicia un receptor, los eventos que le llegan pueden perderse sin error, incluidos todos los que los publicadores tienen en cola.</translation>
     </message>
@@ -10369,10 +10257,6 @@
         <translation>se eliminó la distribución del producto de %1</translation>
     </message>
     <message>
-        <source>To start a node with its roles, run this in its folder on its host: %1</source>
-        <translation>Para iniciar un nodo con sus roles, ejecute esto en su carpeta, en su host: %1</translation>
-    </message>
-    <message>
         <source>The folders that this deployment created are deleted, or renamed if they contain more than the product pack.</source>
         <translation>Las carpetas que creó este despliegue se eliminan, o se renombran si contienen algo más que la distribución del producto.</translation>
     </message>
@@ -10467,10 +10351,6 @@
     <message>
         <source>Start together when the nodes above are running.</source>
         <translation>Se inician juntos cuando los nodos de arriba están en ejecución.</translation>
-    </message>
-    <message>
-        <source>Administrators of the existing nodes</source>
-        <translation>Administradores de los nodos existentes</translation>
     </message>
     <message>
         <source>Administrator of %1</source>
@@ -11212,20 +11092,8 @@
         <translation>Reinicie los analizadores. Si el error se repite, lea el registro del ejecutor</translation>
     </message>
     <message>
-        <source>This has no effect with %1</source>
-        <translation>Esto no tiene efecto con %1</translation>
-    </message>
-    <message>
-        <source>This has no effect without %1</source>
-        <translation>Esto no tiene efecto sin %1</translation>
-    </message>
-    <message>
         <source>Correct these errors in %1, and repeat the command.</source>
         <translation>Corrija estos errores en %1 y repita el comando.</translation>
-    </message>
-    <message>
-        <source>This has no effect, because SSH is not used</source>
-        <translation>Esto no tiene efecto, porque no se usa SSH</translation>
     </message>
     <message>
         <source>Unknown ID %1. `das-setup explain` lists all IDs.</source>
@@ -11354,10 +11222,6 @@
     <message>
         <source>Install tzdata-legacy on the database server, or give this host a time zone with a current name</source>
         <translation>Instale tzdata-legacy en el servidor de bases de datos, o dé a este host una zona horaria con un nombre actual</translation>
-    </message>
-    <message>
-        <source>Check the password, that the user may sign in from this host, and that the driver suits its Java</source>
-        <translation>Compruebe la contraseña, que el usuario pueda iniciar sesión desde este host y que el controlador sea adecuado para su Java</translation>
     </message>
     <message>
         <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET %2</source>
@@ -11804,30 +11668,6 @@
         <translation>se reinició porque Spark había perdido su aplicación</translation>
     </message>
     <message>
-        <source>The plan&apos;s JDBC driver replaces one that is newer, or whose version cannot be compared with it. An older driver may be unable to connect. To keep the driver of the nodes, remove the jar from the plan.</source>
-        <translation>El controlador JDBC del plan reemplaza a uno más reciente, o cuya versión no se puede comparar con la suya. Es posible que un controlador más antiguo no pueda conectarse. Para conservar el controlador de los nodos, quite el jar del plan.</translation>
-    </message>
-    <message>
-        <source>Replace the driver with one that may be older?</source>
-        <translation>¿Reemplazar el controlador por uno que puede ser más antiguo?</translation>
-    </message>
-    <message>
-        <source>Replace the driver with one that may be older</source>
-        <translation>Reemplazar el controlador por uno que puede ser más antiguo</translation>
-    </message>
-    <message>
-        <source>The plan&apos;s JDBC driver replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the driver, remove the jar from the plan.</source>
-        <translation>El controlador JDBC del plan reemplaza a uno que comparten todos los servidores de Enterprise Integrator de esa carpeta. Reinicie también los demás, si lo usan. Para conservar el controlador, quite el jar del plan.</translation>
-    </message>
-    <message>
-        <source>Replace the driver for the other servers too?</source>
-        <translation>¿Reemplazar el controlador también para los demás servidores?</translation>
-    </message>
-    <message>
-        <source>Replace the driver for the other servers too</source>
-        <translation>Reemplazar el controlador también para los demás servidores</translation>
-    </message>
-    <message>
         <source>restarts, because it is shutting down</source>
         <translation>se reinicia porque se está apagando</translation>
     </message>
@@ -11856,14 +11696,6 @@
         <translation>Elija un jar en el plan. El despliegue quita los demás</translation>
     </message>
     <message>
-        <source>A node has no driver yet, or its jars are not on this computer</source>
-        <translation>Un nodo aún no tiene controlador, o sus jars no están en este equipo</translation>
-    </message>
-    <message>
-        <source>Change and restart one node at a time. For another time zone or cluster domain, stop all nodes first.</source>
-        <translation>Cambie y reinicie los nodos de uno en uno. Para otra zona horaria u otro dominio del clúster, detenga primero todos los nodos.</translation>
-    </message>
-    <message>
         <source>Remove %1 from %2 in %3. That option would keep Spark&apos;s executors from using the time zone %4</source>
         <translation>Quite %1 de %2 en %3. Esa opción impediría que los ejecutores de Spark usaran la zona horaria %4</translation>
     </message>
@@ -11886,10 +11718,6 @@
     <message>
         <source>The time zone is %1 on the servers, but %2 in the plan</source>
         <translation>La zona horaria es %1 en los servidores, pero %2 en el plan</translation>
-    </message>
-    <message>
-        <source>The time zone has changed, so first stop the servers of all nodes: %1</source>
-        <translation>La zona horaria cambió, así que detenga primero los servidores de todos los nodos: %1</translation>
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every day.</source>
@@ -12046,10 +11874,6 @@
         <translation>Detenga todos los nodos antes de iniciar cualquiera, porque los servidores con los archivos antiguos y con los nuevos no deben coincidir</translation>
     </message>
     <message>
-        <source>Restart one node at a time</source>
-        <translation>Reinicie los nodos de uno en uno</translation>
-    </message>
-    <message>
         <source>%1, from bundles</source>
         <translation>%1, desde paquetes</translation>
     </message>
@@ -12060,10 +11884,6 @@
     <message>
         <source>An interrupted change of its files was finished first</source>
         <translation>Primero se completó un cambio interrumpido de sus archivos</translation>
-    </message>
-    <message>
-        <source>To restart a running node, follow the first steps of its START-HERE.txt.</source>
-        <translation>Para reiniciar un nodo en ejecución, siga los primeros pasos de su START-HERE.txt.</translation>
     </message>
     <message>
         <source>Only the interrupted change was finished</source>
@@ -12319,16 +12139,8 @@
         <translation>Copie primero cada carpeta a su host, como %1.</translation>
     </message>
     <message>
-        <source>Stops the server for good, because the plan no longer has it.</source>
-        <translation>Detiene el servidor definitivamente, porque ya no está en el plan.</translation>
-    </message>
-    <message>
         <source>Its earlier bundle is missing or damaged, so all its files count as changed</source>
         <translation>Su paquete anterior falta o está dañado, así que todos sus archivos cuentan como cambiados</translation>
-    </message>
-    <message>
-        <source>These bundles have another database or Subversion password than the folders of: %1.</source>
-        <translation>Estos paquetes tienen una contraseña de base de datos o de Subversion distinta de la de las carpetas de: %1.</translation>
     </message>
     <message>
         <source>Testing the services</source>
@@ -12345,10 +12157,6 @@
     <message>
         <source>No configuration file was changed.</source>
         <translation>No se modificó ningún archivo de configuración.</translation>
-    </message>
-    <message>
-        <source>To prepare the host of a new node and start it, follow &quot;%1&quot; in its START-HERE.txt.</source>
-        <translation>Para preparar el host de un nodo nuevo e iniciarlo, siga &quot;%1&quot; en su START-HERE.txt.</translation>
     </message>
     <message>
         <source>Only Java and the installation folders were checked</source>
@@ -12468,10 +12276,6 @@
     <message>
         <source>or deploys over SSH</source>
         <translation>o despliega por SSH</translation>
-    </message>
-    <message>
-        <source>Add these jars to the plan, and repeat this command. For bundles, --fetch-jars downloads them. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
-        <translation>Añada estos jars al plan y repita este comando. Para los paquetes, --fetch-jars los descarga. Si no, el administrador de cada nodo debe añadirlos, como describe START-HERE.txt.</translation>
     </message>
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
@@ -12690,10 +12494,6 @@
         <translation>Agregue los nombres de todos los hosts de HBase y ZooKeeper al DNS o al archivo hosts. Comprobar hosts, en la página Nodos, o `das-setup deploy --check` prueba la conexión desde cada nodo</translation>
     </message>
     <message>
-        <source>Check address, port and firewall. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
-        <translation>Compruebe la dirección, el puerto y el firewall. Comprobar hosts, en la página Nodos, o `das-setup deploy --check` prueba la conexión desde cada nodo</translation>
-    </message>
-    <message>
         <source>Check that all indexers run, then index those events again: click Index again on the Cluster page, or run `das-setup reindex`</source>
         <translation>Compruebe que todos los indexadores están en ejecución y vuelva a indexar esos eventos: haga clic en Volver a indexar en la página Clúster, o ejecute `das-setup reindex`</translation>
     </message>
@@ -12776,6 +12576,522 @@
     <message>
         <source>a backup of its edited files stays in das-setup-backup, and can contain passwords and the key</source>
         <translation>una copia de seguridad de sus archivos editados permanece en das-setup-backup y puede contener contraseñas y la clave</translation>
+    </message>
+    <message>
+        <source>%1 can only be used with %2</source>
+        <translation>%1 solo se puede usar con %2</translation>
+    </message>
+    <message>
+        <source>Remove %1, because SSH is not used</source>
+        <translation>Quite %1, porque no se usa SSH</translation>
+    </message>
+    <message>
+        <source>Prints the SQL that creates the databases and their user, or creates the databases</source>
+        <translation>Muestra el SQL que crea las bases de datos y su usuario, o crea las bases de datos</translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, and Java and a network only for --fetch-jars. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation>Primero comprueba todos los nodos, muestra lo que cambiará y pregunta antes de detener un servidor en ejecución. Por SSH, se crean las bases de datos y las tablas que faltan, y los servidores en ejecución se reinician uno tras otro si sus archivos cambiaron. Los nodos desplegados conservan sus contraseñas, salvo que --secrets o el entorno tengan otras nuevas. Con --local no necesita root, y solo necesita Java y una red para --fetch-jars. Ctrl-C lo detiene tras el paso actual; el mismo comando continúa desde ahí. Código de salida 1: falló un nodo o el clúster no funciona después.</translation>
+    </message>
+    <message>
+        <source>Repeat this command with --fetch-jars, or after you have added these jars to the plan. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
+        <translation>Repita este comando con --fetch-jars, o después de agregar estos jars al plan. De lo contrario, el administrador de cada nodo debe agregarlos, como describe START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>What changes</source>
+        <translation>Qué cambia</translation>
+    </message>
+    <message>
+        <source>Choose a value for %1, and pass it for each node with --secrets FILE or %2. With --node, none is generated, because all nodes need the same one</source>
+        <translation>Elija un valor para %1 y páselo para cada nodo con --secrets FILE o %2. Con --node no se genera ninguno, porque todos los nodos necesitan el mismo</translation>
+    </message>
+    <message>
+        <source>Enter them as urlOptions of the connection in the plan</source>
+        <translation>Introdúzcalos como urlOptions de la conexión en el plan</translation>
+    </message>
+    <message>
+        <source>Enter them as driverJar and urlOptions of the connection in the plan, and %1 as driverClass. Then run `das-setup test --fetch-jars`</source>
+        <translation>Introdúzcalos como driverJar y urlOptions de la conexión en el plan, y %1 como driverClass. Después ejecute `das-setup test --fetch-jars`</translation>
+    </message>
+    <message>
+        <source>The user and the password were not tested</source>
+        <translation>No se probaron el usuario ni la contraseña</translation>
+    </message>
+    <message>
+        <source>Compression codec of Spark</source>
+        <translation>Códec de compresión de Spark</translation>
+    </message>
+    <message>
+        <source>%1 is a presenter in HA mode</source>
+        <translation>%1 es un presentador en modo HA</translation>
+    </message>
+    <message>
+        <source>It never processes events, so it cannot take over from a worker. It stays a presenter, unless you change its roles.</source>
+        <translation>Nunca procesa eventos, así que no puede relevar a un worker. Sigue siendo presentador, salvo que cambie sus roles.</translation>
+    </message>
+    <message>
+        <source>Send no events to it</source>
+        <translation>No le envíe eventos</translation>
+    </message>
+    <message>
+        <source>the compression codec of Spark</source>
+        <translation>el códec de compresión de Spark</translation>
+    </message>
+    <message>
+        <source>has no configuration file of %1 in its place. Put the files below %2, in the same folders as on the server</source>
+        <translation>no tiene ningún archivo de configuración de %1 en su sitio. Coloque los archivos dentro de %2, en las mismas carpetas que en el servidor</translation>
+    </message>
+    <message>
+        <source>No node has a key of its own in the JKS format. Copy a keystore of another format by hand. To create a key, run `das-setup keys` without --from-nodes</source>
+        <translation>Ningún nodo tiene una clave propia en formato JKS. Si el almacén de claves tiene otro formato, cópielo a mano. Para crear una clave, ejecute `das-setup keys` sin --from-nodes</translation>
+    </message>
+    <message>
+        <source>%1 still contains the old address %2 (lines: %3); change it there if it means this node</source>
+        <translation>%1 aún contiene la dirección antigua %2 (líneas: %3); cámbiela allí si se refiere a este nodo</translation>
+    </message>
+    <message>
+        <source>%1 is copied from %2, and still contains %3 (lines: %4); change it there if it means this node</source>
+        <translation>%1 se copia de %2 y aún contiene %3 (líneas: %4); cámbielo allí si se refiere a este nodo</translation>
+    </message>
+    <message>
+        <source>%1 could not start, because %2 has the line ends of Windows. Convert the file with dos2unix, or copy it from the original pack</source>
+        <translation>%1 no pudo iniciarse porque %2 tiene finales de línea de Windows. Convierta el archivo con dos2unix o cópielo de la distribución original</translation>
+    </message>
+    <message>
+        <source>The certificate of the nodes changes.</source>
+        <translation>El certificado de los nodos cambia.</translation>
+    </message>
+    <message>
+        <source>New jar: %1</source>
+        <translation>Jar nuevo: %1</translation>
+    </message>
+    <message>
+        <source>Removed jar: %1</source>
+        <translation>Jar quitado: %1</translation>
+    </message>
+    <message>
+        <source>Changed files: %1</source>
+        <translation>Archivos modificados: %1</translation>
+    </message>
+    <message>
+        <source>Adapts the rules to the new list of ports.</source>
+        <translation>Adapta las reglas a la nueva lista de puertos.</translation>
+    </message>
+    <message>
+        <source>Follow START-HERE.txt as soon as the other nodes start or run.</source>
+        <translation>Siga START-HERE.txt en cuanto los demás nodos se estén iniciando o estén en ejecución.</translation>
+    </message>
+    <message>
+        <source>Lets %1 start first, as START-HERE.txt describes.</source>
+        <translation>Deja que %1 se inicie primero, como describe START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Trust the new certificate before any node restarts, and keep the present one. Otherwise the publishers send nothing.</source>
+        <translation>Confíe en el certificado nuevo antes de que se reinicie cualquier nodo y conserve el actual. De lo contrario, los publicadores no envían nada.</translation>
+    </message>
+    <message>
+        <source>Install each zip on its node</source>
+        <translation>Instalar cada zip en su nodo</translation>
+    </message>
+    <message>
+        <source>Its UPDATE.txt has the commands. This change needs no restart.</source>
+        <translation>Su UPDATE.txt contiene los comandos. Este cambio no requiere reiniciar.</translation>
+    </message>
+    <message>
+        <source>The servers keep running. Its UPDATE.txt has the commands for this step and for the restart.</source>
+        <translation>Los servidores siguen en ejecución. El UPDATE.txt de cada zip contiene los comandos para este paso y para el reinicio.</translation>
+    </message>
+    <message>
+        <source>Its UPDATE.txt has the commands for the restart.</source>
+        <translation>Su UPDATE.txt contiene los comandos para el reinicio.</translation>
+    </message>
+    <message>
+        <source>Read the instructions in each changed folder</source>
+        <translation>Leer las instrucciones de cada carpeta modificada</translation>
+    </message>
+    <message>
+        <source>Close the event ports of all receivers</source>
+        <translation>Cerrar los puertos de eventos de todos los receptores</translation>
+    </message>
+    <message>
+        <source>Otherwise events are lost while the servers start.</source>
+        <translation>De lo contrario, se pierden eventos mientras se inician los servidores.</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>Reiniciar %1</translation>
+    </message>
+    <message>
+        <source>The other nodes keep running.</source>
+        <translation>Los demás nodos siguen en ejecución.</translation>
+    </message>
+    <message>
+        <source>Stop all nodes</source>
+        <translation>Detener todos los nodos</translation>
+    </message>
+    <message>
+        <source>The cluster pauses for some minutes. It loses the counts of the last minute, the state of execution plans, and the events that exceed a publisher&apos;s queue.</source>
+        <translation>El clúster se detiene durante unos minutos. Pierde los recuentos del último minuto, el estado de los planes de ejecución y los eventos que no caben en la cola de un publicador.</translation>
+    </message>
+    <message>
+        <source>Nodes in two time zones would spoil the daily sums.</source>
+        <translation>Tener nodos en dos zonas horarias falsearía las sumas diarias.</translation>
+    </message>
+    <message>
+        <source>Start all nodes</source>
+        <translation>Iniciar todos los nodos</translation>
+    </message>
+    <message>
+        <source>Wait until the start has ended.</source>
+        <translation>Espere a que termine el inicio.</translation>
+    </message>
+    <message>
+        <source>%1 starts first. No node waits for the end of another one&apos;s start.</source>
+        <translation>%1 se inicia primero. Ningún nodo espera a que otro termine de iniciarse.</translation>
+    </message>
+    <message>
+        <source>Open the event ports</source>
+        <translation>Abrir los puertos de eventos</translation>
+    </message>
+    <message>
+        <source>Wait until all nodes have started.</source>
+        <translation>Espere a que se hayan iniciado todos los nodos.</translation>
+    </message>
+    <message>
+        <source>Wait until all nodes have started. Open those of %1 first, and the others a minute later.</source>
+        <translation>Espere a que se hayan iniciado todos los nodos. Abra primero los puertos de %1 y, un minuto después, los demás.</translation>
+    </message>
+    <message>
+        <source>Check the nodes</source>
+        <translation>Comprobar los nodos</translation>
+    </message>
+    <message>
+        <source>Each administrator sends you the status of the node.</source>
+        <translation>Cada administrador le envía el estado del nodo.</translation>
+    </message>
+    <message>
+        <source>What to do</source>
+        <translation>Qué hacer</translation>
+    </message>
+    <message>
+        <source>Earlier changes have steps of their own, which the runbook lists. Make sure that they were done.</source>
+        <translation>Los cambios anteriores tienen sus propios pasos, que figuran en el runbook. Asegúrese de que se hayan realizado.</translation>
+    </message>
+    <message>
+        <source>Stops the server for good, because the plan no longer has it. The last section of its UPDATE.txt has the commands.</source>
+        <translation>Detiene el servidor definitivamente, porque ya no está en el plan. La última sección de su UPDATE.txt contiene los comandos.</translation>
+    </message>
+    <message>
+        <source>Passes its shards to the other indexers, or searches can miss events. Then clears its passwords and its key.</source>
+        <translation>Pasa sus fragmentos a los demás indexadores; si no, las búsquedas pueden omitir eventos. Después borra sus contraseñas y su clave.</translation>
+    </message>
+    <message>
+        <source>Clears its passwords and its key.</source>
+        <translation>Borra sus contraseñas y su clave.</translation>
+    </message>
+    <message>
+        <source>The password is right, and the databases exist.</source>
+        <translation>La contraseña es correcta y las bases de datos existen.</translation>
+    </message>
+    <message>
+        <source>The nodes&apos; driver was not run.</source>
+        <translation>No se ejecutó el controlador de los nodos.</translation>
+    </message>
+    <message>
+        <source>These bundles have another database or Subversion password than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept service-password. Otherwise, create the bundles again with the current password.</source>
+        <translation>Estos paquetes tienen una contraseña de base de datos o de Subversion distinta de la de los archivos o los paquetes anteriores de: %1. Si es intencionado, indique a sus administradores que instalen con --accept service-password. De lo contrario, vuelva a crear los paquetes con la contraseña actual.</translation>
+    </message>
+    <message>
+        <source>The nodes get another key. All publishers must trust its certificate before any node restarts, or they send no events. Passwords that the servers have encrypted with the present key must be entered again. The page &quot;The cluster&apos;s key pair&quot; of the guide has the steps.</source>
+        <translation>Los nodos reciben otra clave. Todos los publicadores deben confiar en su certificado antes de que se reinicie cualquier nodo; si no, no envían eventos. Hay que volver a introducir las contraseñas que los servidores cifraron con la clave actual. Los pasos están en la página «The cluster&apos;s key pair» de la guía.</translation>
+    </message>
+    <message>
+        <source>The servers return to their earlier databases, and no longer show what they have stored since. DAS Setup copies no data.</source>
+        <translation>Los servidores vuelven a sus bases de datos anteriores y dejan de mostrar lo que han almacenado desde entonces. DAS Setup no copia datos.</translation>
+    </message>
+    <message>
+        <source>The earlier registry mounts delete the dashboards and settings in the local registries.</source>
+        <translation>Los montajes del registro anteriores eliminan los paneles y los ajustes de los registros locales.</translation>
+    </message>
+    <message>
+        <source>The Subversion URL changes, but a server keeps the URL of its working copy until you run &quot;svn relocate&quot; there.</source>
+        <translation>La URL de Subversion cambia, pero un servidor conserva la URL de su copia de trabajo hasta que ejecute allí &quot;svn relocate&quot;.</translation>
+    </message>
+    <message>
+        <source>Delete older events from now on?</source>
+        <translation>¿Eliminar los eventos más antiguos a partir de ahora?</translation>
+    </message>
+    <message>
+        <source>Change the administrator&apos;s password?</source>
+        <translation>¿Cambiar la contraseña del administrador?</translation>
+    </message>
+    <message>
+        <source>Change the password of a database or of Subversion?</source>
+        <translation>¿Cambiar la contraseña de una base de datos o de Subversion?</translation>
+    </message>
+    <message>
+        <source>Change the JDBC driver or the SVN client libraries?</source>
+        <translation>¿Cambiar el controlador JDBC o las bibliotecas cliente de SVN?</translation>
+    </message>
+    <message>
+        <source>Change the Subversion URL?</source>
+        <translation>¿Cambiar la URL de Subversion?</translation>
+    </message>
+    <message>
+        <source>Compared with the folders that were written on %1.</source>
+        <translation>Comparado con las carpetas que se escribieron el %1.</translation>
+    </message>
+    <message>
+        <source>Nothing differs from the folders that were written on %1.</source>
+        <translation>Nada difiere de las carpetas que se escribieron el %1.</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s JDBC driver or SVN client library replaces one that is newer, or whose version cannot be compared with it. An older jar may be unable to connect. To keep the jar of the nodes, remove the other from the plan.</source>
+        <translation>El controlador JDBC o la biblioteca cliente de SVN del plan reemplaza un jar más reciente o cuya versión no se puede comparar con la suya. Es posible que un jar más antiguo no pueda conectarse. Para conservar el jar de los nodos, quite el otro del plan.</translation>
+    </message>
+    <message>
+        <source>Replace the jar with one that may be older?</source>
+        <translation>¿Reemplazar el jar por uno que puede ser más antiguo?</translation>
+    </message>
+    <message>
+        <source>Replace the jar with one that may be older</source>
+        <translation>Reemplazar el jar por uno que puede ser más antiguo</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s JDBC driver or SVN client library replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the jar, remove the other from the plan.</source>
+        <translation>El controlador JDBC o la biblioteca cliente de SVN del plan reemplaza un jar que comparten todos los servidores de Enterprise Integrator de esa carpeta. Reinicie también los demás si lo usan. Para conservar el jar, quite el otro del plan.</translation>
+    </message>
+    <message>
+        <source>Replace the jar for the other servers too?</source>
+        <translation>¿Reemplazar el jar también para los demás servidores?</translation>
+    </message>
+    <message>
+        <source>Replace the jar for the other servers too</source>
+        <translation>Reemplazar el jar también para los demás servidores</translation>
+    </message>
+    <message>
+        <source>%1 is not on this computer yet</source>
+        <translation>%1 aún no está en este equipo</translation>
+    </message>
+    <message>
+        <source>%1 ignores the URL parameter sslMode</source>
+        <translation>%1 ignora el parámetro de URL sslMode</translation>
+    </message>
+    <message>
+        <source>The nodes would not encrypt or verify as the parameter demands.</source>
+        <translation>Los nodos no cifrarían ni verificarían la conexión como este indica.</translation>
+    </message>
+    <message>
+        <source>Use %1 with %2</source>
+        <translation>Usar %1 con %2</translation>
+    </message>
+    <message>
+        <source>The private key may be one that WSO2 has published</source>
+        <translation>La clave privada puede ser una que WSO2 ha publicado</translation>
+    </message>
+    <message>
+        <source>Its certificate has WSO2&apos;s subject, but the key is none of the known default keys. DAS Setup protects it as your own.</source>
+        <translation>Su certificado tiene el sujeto de WSO2, pero la clave no es ninguna de las claves predeterminadas conocidas. DAS Setup la protege como una clave propia de usted.</translation>
+    </message>
+    <message>
+        <source>If you have not created this key yourself, give the cluster a new key pair</source>
+        <translation>Si no creó esta clave usted mismo, dé al clúster un nuevo par de claves</translation>
+    </message>
+    <message>
+        <source>%1 has the line ends of Windows in %2</source>
+        <translation>%1 tiene finales de línea de Windows en %2</translation>
+    </message>
+    <message>
+        <source>The shell cannot run that script, so the server does not start.</source>
+        <translation>El shell no puede ejecutar ese script, así que el servidor no se inicia.</translation>
+    </message>
+    <message>
+        <source>Convert the file with dos2unix, or copy it from the original pack</source>
+        <translation>Convierta el archivo con dos2unix o cópielo de la distribución original</translation>
+    </message>
+    <message>
+        <source>Spark has no codec &quot;%1&quot;</source>
+        <translation>Spark no tiene ningún códec &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>Spark would fail to start.</source>
+        <translation>Spark no podría iniciarse.</translation>
+    </message>
+    <message>
+        <source>To restart a running node, follow its UPDATE.txt.</source>
+        <translation>Para reiniciar un nodo en ejecución, siga su UPDATE.txt.</translation>
+    </message>
+    <message>
+        <source>To prepare the host of a new node and start it, follow its START-HERE.txt.</source>
+        <translation>Para preparar el host de un nodo nuevo e iniciar el nodo, siga su START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Encrypt the connection</source>
+        <translation>Cifrar la conexión</translation>
+    </message>
+    <message>
+        <source>Check the user and the password</source>
+        <translation>Compruebe el usuario y la contraseña</translation>
+    </message>
+    <message>
+        <source>The driver has signed in</source>
+        <translation>El controlador inició sesión</translation>
+    </message>
+    <message>
+        <source>Requires the driver</source>
+        <translation>Requiere el controlador</translation>
+    </message>
+    <message>
+        <source>The nodes must trust the certificate too. Only the check of the driver tests that</source>
+        <translation>Los nodos también deben confiar en el certificado. Solo la comprobación del controlador lo prueba</translation>
+    </message>
+    <message>
+        <source>Not all region servers were tested, because the time was up</source>
+        <translation>No se probaron todos los servidores de región, porque se agotó el tiempo</translation>
+    </message>
+    <message>
+        <source>Allow more time for the test</source>
+        <translation>Conceda más tiempo a la prueba</translation>
+    </message>
+    <message>
+        <source>The driver was not run: %1</source>
+        <translation>No se ejecutó el controlador: %1</translation>
+    </message>
+    <message>
+        <source>this computer has no trusted copy of its jar</source>
+        <translation>este equipo no tiene ningún jar del controlador que esté permitido ejecutar</translation>
+    </message>
+    <message>
+        <source>Click Download or choose the nodes&apos; jar on the Databases page, or run `das-setup test --fetch-jars`</source>
+        <translation>Haga clic en Descargar o elija el jar de los nodos en la página Bases de datos, o ejecute `das-setup test --fetch-jars`</translation>
+    </message>
+    <message>
+        <source>this build lacks the program for that</source>
+        <translation>esta compilación no incluye el programa necesario</translation>
+    </message>
+    <message>
+        <source>Install a JDK, and build DAS Setup again</source>
+        <translation>Instale un JDK y vuelva a compilar DAS Setup</translation>
+    </message>
+    <message>
+        <source>this computer has no Java</source>
+        <translation>este equipo no tiene Java</translation>
+    </message>
+    <message>
+        <source>Install Java 8 or later, and test again</source>
+        <translation>Instale Java 8 o posterior y vuelva a probar</translation>
+    </message>
+    <message>
+        <source>%1 needs a newer Java than the nodes have</source>
+        <translation>%1 necesita un Java más reciente que el de los nodos</translation>
+    </message>
+    <message>
+        <source>Import the certificate of the server&apos;s authority (CA) into client-truststore.jks of the product pack or of each node</source>
+        <translation>Importe el certificado de la autoridad (CA) del servidor en el client-truststore.jks de la distribución del producto o de cada nodo</translation>
+    </message>
+    <message>
+        <source>no database exists yet</source>
+        <translation>aún no existe ninguna base de datos</translation>
+    </message>
+    <message>
+        <source>Create the databases, and test again</source>
+        <translation>Cree las bases de datos y vuelva a probar</translation>
+    </message>
+    <message>
+        <source>it needs certificates or host names that only the nodes have</source>
+        <translation>necesita certificados o nombres de host que solo tienen los nodos</translation>
+    </message>
+    <message>
+        <source>After the first start, look for errors of the database in a node&apos;s log</source>
+        <translation>Tras el primer inicio, busque errores de la base de datos en el log de un nodo</translation>
+    </message>
+    <message>
+        <source>Check the password, and that the user may sign in from this host</source>
+        <translation>Compruebe la contraseña y que el usuario pueda iniciar sesión desde este host</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page, or run `das-setup test`. Also check the privileges of the user from this host</source>
+        <translation>Pruebe la conexión en la página Bases de datos, o ejecute `das-setup test`. Compruebe también los privilegios del usuario desde este host</translation>
+    </message>
+    <message>
+        <source>%1 rejects some time zones of the database host, such as daylight saving time</source>
+        <translation>%1 rechaza algunas zonas horarias del host de la base de datos, como las del horario de verano</translation>
+    </message>
+    <message>
+        <source>Use Connector/J 8.0.23 or newer, or add that host&apos;s time zone to the JDBC URL, as in serverTimezone=Europe/Berlin</source>
+        <translation>Use Connector/J 8.0.23 o posterior, o agregue la zona horaria de ese host a la URL JDBC, como en serverTimezone=Europe/Berlin</translation>
+    </message>
+    <message>
+        <source>%1 does not report the database as MySQL, so analytics will not recognize it</source>
+        <translation>%1 no identifica la base de datos como MySQL, así que el servidor de analítica no la reconocerá</translation>
+    </message>
+    <message>
+        <source>Add useMysqlMetadata=true to the JDBC URL, or use MySQL Connector/J</source>
+        <translation>Agregue useMysqlMetadata=true a la URL JDBC, o use MySQL Connector/J</translation>
+    </message>
+    <message>
+        <source>The driver encrypts the connection only if the JDBC URL requires it</source>
+        <translation>El controlador solo cifra la conexión si la URL JDBC lo exige</translation>
+    </message>
+    <message>
+        <source>The driver does not encrypt a connection, although the URL parameters ask for that</source>
+        <translation>El controlador no cifra una conexión, aunque los parámetros de URL lo piden</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page, or run `das-setup test`. The test offers a driver and URL parameters that work</source>
+        <translation>Pruebe la conexión en la página Bases de datos, o ejecute `das-setup test`. La prueba ofrece un controlador y parámetros de URL que funcionan</translation>
+    </message>
+    <message>
+        <source>Turn on TLS on the server, or remove these parameters from the JDBC URL</source>
+        <translation>Active TLS en el servidor, o quite estos parámetros de la URL JDBC</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need %1 and the URL parameters %2</source>
+        <translation>Para cifrar la conexión, los nodos necesitan %1 y los parámetros de URL %2</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need the URL parameters %1</source>
+        <translation>Para cifrar la conexión, los nodos necesitan los parámetros de URL %1</translation>
+    </message>
+    <message>
+        <source>The driver connects only to the primary server</source>
+        <translation>El controlador solo se conecta al servidor principal</translation>
+    </message>
+    <message>
+        <source>The nodes accept it, but this test does not. To test the rest, set the environment variable SSL_CERT_FILE to a PEM file with its issuer</source>
+        <translation>Los nodos lo aceptan, pero esta prueba no. Para probar el resto, establezca la variable de entorno SSL_CERT_FILE en un archivo PEM con su emisor</translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall, and the driver of an encrypted connection. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>Compruebe la dirección, el puerto y el firewall y, si la conexión está cifrada, el controlador. Comprobar hosts, en la página Nodos, o `das-setup deploy --check` prueba la conexión desde cada nodo</translation>
+    </message>
+    <message>
+        <source>These bundles have another database or Subversion password than the folders of: %1.</source>
+        <translation>Estos paquetes tienen una contraseña de base de datos o de Subversion distinta de la de las carpetas de: %1.</translation>
+    </message>
+    <message>
+        <source>The nodes would fail in the same way. Check the URL parameters and the version of the driver</source>
+        <translation>Los nodos fallarían del mismo modo. Compruebe los parámetros de URL y la versión del controlador</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need other URL parameters.</source>
+        <translation>Para cifrar la conexión, los nodos necesitan otros parámetros de URL.</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need %1 and other URL parameters.</source>
+        <translation>Para cifrar la conexión, los nodos necesitan %1 y otros parámetros de URL.</translation>
+    </message>
+    <message>
+        <source>Follow the node&apos;s UPDATE.txt, or restart it with DAS Setup</source>
+        <translation>Siga el UPDATE.txt del nodo o reinícielo con DAS Setup</translation>
+    </message>
+    <message>
+        <source>%1 had no earlier bundles of this plan, so nothing was compared. To name a change and its steps, use the folder of the last set.</source>
+        <translation>%1 no contenía paquetes anteriores de este plan, por lo que no se comparó nada. Para indicar un cambio y sus pasos, use la carpeta del último conjunto.</translation>
+    </message>
+    <message>
+        <source>The key of the nodes changes, so passwords that they have encrypted must be entered again.</source>
+        <translation>La clave de los nodos cambia, por lo que hay que volver a introducir las contraseñas que han cifrado.</translation>
     </message>
 </context>
 <context>
@@ -12969,6 +13285,22 @@
         <source>The administrator of each node installs its new zip.</source>
         <translation>El administrador de cada nodo instala su nuevo zip.</translation>
     </message>
+    <message>
+        <source>Choose another folder</source>
+        <translation>Elija otra carpeta</translation>
+    </message>
+    <message>
+        <source>%1 contains the bundles of another plan.</source>
+        <translation>%1 contiene los paquetes de otro plan.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bundles with %1</source>
+        <comment>with 3 changes</comment>
+        <translation>
+            <numerusform>%n paquete con %1</numerusform>
+            <numerusform>%n paquetes con %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::ChangeList</name>
@@ -13111,6 +13443,10 @@ antes: %2</translation>
     <message>
         <source>Show passw&amp;ords</source>
         <translation>&amp;Mostrar contraseñas</translation>
+    </message>
+    <message>
+        <source>This file is copied from %1 without a change.</source>
+        <translation>Este archivo se copia de %1 sin cambios.</translation>
     </message>
 </context>
 <context>
@@ -13919,10 +14255,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Ir a %1</translation>
     </message>
     <message>
-        <source>Who gets what, in this order</source>
-        <translation>Quién recibe qué, en este orden</translation>
-    </message>
-    <message>
         <source>Open &amp;runbook</source>
         <translation>Abrir &amp;runbook</translation>
     </message>
@@ -14389,10 +14721,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Para volver a ajustes anteriores, despliegue un plan anterior.</translation>
     </message>
     <message>
-        <source>The deployments that are in effect and the last bundles, newest first.</source>
-        <translation>Los despliegues vigentes y los últimos paquetes, empezando por lo más reciente.</translation>
-    </message>
-    <message>
         <source>Folders on this computer: %1</source>
         <translation>Carpetas en este equipo: %1</translation>
     </message>
@@ -14401,8 +14729,24 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <translation>Paquetes: %1</translation>
     </message>
     <message>
-        <source>They are in %1. No node was seen to have installed them.</source>
-        <translation>Están en %1. No consta que ningún nodo los haya instalado.</translation>
+        <source>The first installation of: %1</source>
+        <translation>La primera instalación de: %1</translation>
+    </message>
+    <message>
+        <source>They were created in %1.</source>
+        <translation>Se crearon en %1.</translation>
+    </message>
+    <message>
+        <source>To take them back, run this in the folder of each node, and restart as UPDATE.txt describes: %1</source>
+        <translation>Para deshacerlos, ejecute esto en la carpeta de cada nodo y reinicie como describe UPDATE.txt: %1</translation>
+    </message>
+    <message>
+        <source>The deployments that are in effect and the sets of bundles, newest first.</source>
+        <translation>Los despliegues vigentes y los conjuntos de paquetes, del más reciente al más antiguo.</translation>
+    </message>
+    <message>
+        <source>No node was seen to have installed them.</source>
+        <translation>No consta que ningún nodo los haya instalado.</translation>
     </message>
 </context>
 <context>
@@ -16111,6 +16455,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
         <source>The cluster&apos;s key is in %1. Back up that folder.</source>
         <translation>La clave del clúster está en %1. Haga una copia de seguridad de esa carpeta.</translation>
     </message>
+    <message>
+        <source>Changes</source>
+        <translation>Cambios</translation>
+    </message>
 </context>
 <context>
     <name>das::ReviewView</name>
@@ -17657,6 +18005,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en &quot;M
     <message>
         <source>A setting of the connection pool</source>
         <translation>Un ajuste del pool de conexiones</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s default codec fails if /tmp is mounted with noexec</source>
+        <translation>El códec predeterminado de Spark falla si /tmp está montado con noexec</translation>
     </message>
 </context>
 </TS>

@@ -932,10 +932,6 @@
         <translation>O HBase não tem nenhum region server</translation>
     </message>
     <message>
-        <source>The time was up</source>
-        <translation>O tempo se esgotou</translation>
-    </message>
-    <message>
         <source>ZooKeeper does not know the HBase servers</source>
         <translation>Os servidores HBase não constam no ZooKeeper</translation>
     </message>
@@ -1252,24 +1248,12 @@
         <translation>Os parâmetros da URL exigem criptografia, à qual o servidor não oferece suporte</translation>
     </message>
     <message>
-        <source>The plan has no driver class</source>
-        <translation>O plano não tem classe de driver</translation>
-    </message>
-    <message>
-        <source>Use com.mysql.jdbc.Driver, or %1 from Connector/J 8 on</source>
-        <translation>Use com.mysql.jdbc.Driver, ou %1 a partir do Connector/J 8</translation>
-    </message>
-    <message>
         <source>%1 does not contain the class %2</source>
         <translation>%1 não contém a classe %2</translation>
     </message>
     <message>
         <source>%1 is too old for %2</source>
         <translation>%1 é antigo demais para %2</translation>
-    </message>
-    <message>
-        <source>%1 works with %2</source>
-        <translation>%1 funciona com %2</translation>
     </message>
     <message>
         <source>Access denied for %1 on %2: wrong user or password</source>
@@ -1346,10 +1330,6 @@
     <message>
         <source>%2 accepts only encrypted connections</source>
         <translation>%2 só aceita conexões criptografadas</translation>
-    </message>
-    <message>
-        <source>Remove useSSL=false from the JDBC URL</source>
-        <translation>Remova useSSL=false da URL JDBC</translation>
     </message>
     <message>
         <source>%1 uses a sign-in method that is not available here: %3</source>
@@ -3571,10 +3551,6 @@
         <translation>Arquivo JSON com as senhas, que só você pode ler</translation>
     </message>
     <message>
-        <source>Prints the SQL that creates the databases, or creates them</source>
-        <translation>Exibe o SQL que cria os bancos de dados ou os cria</translation>
-    </message>
-    <message>
         <source>Draws the cluster as an SVG file</source>
         <translation>Desenha o cluster em um arquivo SVG</translation>
     </message>
@@ -3903,36 +3879,12 @@
         <translation>DataNodes</translation>
     </message>
     <message>
-        <source>Use MySQL Connector/J 5.1.49, which also supports MariaDB</source>
-        <translation>Use o MySQL Connector/J 5.1.49, que também é compatível com o MariaDB</translation>
-    </message>
-    <message>
         <source>MariaDB Connector/J requires URL parameters</source>
         <translation>O MariaDB Connector/J requer parâmetros de URL</translation>
     </message>
     <message>
-        <source>Add %1 to the JDBC URL, or use MySQL Connector/J 5.1.49</source>
-        <translation>Adicione %1 à URL JDBC ou use o MySQL Connector/J 5.1.49</translation>
-    </message>
-    <message>
-        <source>MariaDB Connector/J works</source>
-        <translation>O MariaDB Connector/J funciona</translation>
-    </message>
-    <message>
         <source>Use Connector/J %1 or newer</source>
         <translation>Use o Connector/J %1 ou posterior</translation>
-    </message>
-    <message>
-        <source>Add useSSL=false to the JDBC URL, or use Connector/J %1 or newer</source>
-        <translation>Adicione useSSL=false à URL JDBC ou use o Connector/J %1 ou posterior</translation>
-    </message>
-    <message>
-        <source>Not every Connector/J can connect to %1</source>
-        <translation>Nem todo Connector/J consegue se conectar a %1</translation>
-    </message>
-    <message>
-        <source>%1 supports no TLS version that Java accepts since 8u291</source>
-        <translation>%1 não oferece nenhuma versão de TLS que o Java aceite desde o 8u291</translation>
     </message>
     <message>
         <source>The driver rejects %1 without encryption until another client has signed in</source>
@@ -3941,14 +3893,6 @@
     <message>
         <source>Add allowPublicKeyRetrieval=true to the JDBC URL</source>
         <translation>Adicione allowPublicKeyRetrieval=true à URL JDBC</translation>
-    </message>
-    <message>
-        <source>Connector/J 5.1 encrypts the connection only if the JDBC URL requires it</source>
-        <translation>O Connector/J 5.1 só criptografa a conexão se a URL JDBC exigir</translation>
-    </message>
-    <message>
-        <source>Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</source>
-        <translation>Use o Connector/J 5.1.49 e substitua useSSL=false na URL JDBC por useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</translation>
     </message>
     <message>
         <source>%1 is %2: its tables would fail with error %3</source>
@@ -3977,10 +3921,6 @@
     <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
         <translation>, ou crie a pasta que falta: svn mkdir --parents %1</translation>
-    </message>
-    <message>
-        <source>The nodes accept it, but this test does not. Add its issuer to the trusted certificates of this computer to test the rest</source>
-        <translation>Os nós o aceitam, mas este teste não. Adicione o emissor dele aos certificados confiáveis deste computador para testar o restante</translation>
     </message>
     <message>
         <source>%1 is too old: 1.7 or newer is required</source>
@@ -4399,20 +4339,8 @@
         <translation>O usuário e os bancos de dados não foram testados</translation>
     </message>
     <message>
-        <source>Install Java on this computer, and choose the JDBC driver in the plan</source>
-        <translation>Instale o Java neste computador e escolha o driver JDBC no plano</translation>
-    </message>
-    <message>
-        <source>Install a JDK, and build DAS Setup again. This build lacks the program that runs JDBC drivers</source>
-        <translation>Instale um JDK e compile o DAS Setup novamente. Esta compilação não tem o programa que executa os drivers JDBC</translation>
-    </message>
-    <message>
         <source>%1 accepts connections</source>
         <translation>%1 aceita conexões</translation>
-    </message>
-    <message>
-        <source>%1 needs a newer Java than this computer has</source>
-        <translation>%1 requer um Java mais recente que o deste computador</translation>
     </message>
     <message>
         <source>Choose a driver for the Java version of the nodes</source>
@@ -4421,10 +4349,6 @@
     <message>
         <source>%1 cannot connect to %2 as %3: %4</source>
         <translation>%1 não consegue se conectar a %2 como %3: %4</translation>
-    </message>
-    <message>
-        <source>The servers will use the same driver, URL and user: %1</source>
-        <translation>Os servidores usarão o mesmo driver, a mesma URL e o mesmo usuário: %1</translation>
     </message>
     <message>
         <source>%1 cannot connect to %2 within %3</source>
@@ -4495,24 +4419,8 @@
         <translation>Use o PostgreSQL JDBC 42.2.29 com o Java 8 nos nós. Para o Java 7, execute SET password_encryption = &apos;md5&apos;, defina a senha do usuário novamente e use md5 em pg_hba.conf</translation>
     </message>
     <message>
-        <source>All drivers can sign in</source>
-        <translation>Todos os drivers conseguem fazer login</translation>
-    </message>
-    <message>
-        <source>The user has a SCRAM password, which not every driver supports</source>
-        <translation>O usuário tem uma senha SCRAM, que nem todo driver aceita</translation>
-    </message>
-    <message>
         <source>%1 does not support SCRAM passwords, which the user has</source>
         <translation>%1 não oferece suporte a senhas SCRAM, como a do usuário</translation>
-    </message>
-    <message>
-        <source>%1 supports the user&apos;s SCRAM password</source>
-        <translation>%1 oferece suporte à senha SCRAM do usuário</translation>
-    </message>
-    <message>
-        <source>It requires Java 8 on the nodes</source>
-        <translation>Ele requer o Java 8 nos nós</translation>
     </message>
     <message>
         <source>The role %1 cannot sign in</source>
@@ -5623,10 +5531,6 @@
     <message>
         <source>The password of %1 stays in %2; set a new one there</source>
         <translation>A senha de %1 permanece em %2; defina uma nova nesse local</translation>
-    </message>
-    <message>
-        <source>%1 still contains the old address %2; change it there if it means this node</source>
-        <translation>%1 ainda contém o endereço antigo %2; altere-o lá se ele se referir a este nó</translation>
     </message>
     <message>
         <source>The keystore %1 is not copied; copy it from %2</source>
@@ -8166,10 +8070,6 @@
         <translation>Criptografada com %1; este computador verificou o certificado</translation>
     </message>
     <message>
-        <source>The nodes must trust the certificate too, which was not tested</source>
-        <translation>Os nós também precisam confiar no certificado, o que não foi testado</translation>
-    </message>
-    <message>
         <source>%2 now presents another certificate than the verified one. The password of %1 was not sent</source>
         <translation>%2 agora apresenta um certificado diferente do verificado. A senha de %1 não foi enviada</translation>
     </message>
@@ -8417,10 +8317,6 @@
         <translation>é um link simbólico; use um pacote do produto sem links ou descompacte-o você mesmo nos nós</translation>
     </message>
     <message>
-        <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation>Primeiro verifica todos os nós, mostra o que será alterado e pergunta antes de parar um servidor em execução. Por SSH, os bancos de dados e as tabelas ausentes são criados, e os servidores em execução reiniciam um após o outro se seus arquivos mudaram. Os nós implantados mantêm suas senhas, a menos que --secrets ou o ambiente tenha novas. Com --local, não precisa de root, Java nem rede. Ctrl-C interrompe após a etapa atual; o mesmo comando retoma desse ponto. Código de saída 1: um nó falhou ou o cluster não funciona depois.</translation>
-    </message>
-    <message>
         <source>Compared with the nodes.</source>
         <translation>Comparado com os nós.</translation>
     </message>
@@ -8495,10 +8391,6 @@
     <message>
         <source>Restart the node with DAS Setup, which starts it through the unit</source>
         <translation>Reinicie o nó com o DAS Setup, que o inicia por meio da unidade</translation>
-    </message>
-    <message>
-        <source>No node has a key of its own. To create one, run `das-setup keys` without --from-nodes</source>
-        <translation>Nenhum nó tem uma chave própria. Para criar uma, execute `das-setup keys` sem --from-nodes</translation>
     </message>
     <message>
         <source>%1 and %2 have different keys, so it is unknown which one the cluster should have. Copy the right keystore by hand</source>
@@ -9513,10 +9405,6 @@
         <translation>Substitua ENTER-THE-PASSWORD pela senha do usuário admin do cluster, ou informe outro usuário existente nele.</translation>
     </message>
     <message>
-        <source>The node has a new host name</source>
-        <translation>O nó tem um novo nome de host</translation>
-    </message>
-    <message>
         <source>While a receiver starts, the events that reach it can be lost without an error, including all that the publishers have queued.</source>
         <translation>Enquanto um receptor inicia, os eventos que chegam podem ser perdidos sem erro, inclusive todos os que os publicadores enfileiraram.</translation>
     </message>
@@ -10369,10 +10257,6 @@
         <translation>o pacote do produto foi excluído de %1</translation>
     </message>
     <message>
-        <source>To start a node with its roles, run this in its folder on its host: %1</source>
-        <translation>Para iniciar um nó com suas funções, execute isto na pasta dele, no host dele: %1</translation>
-    </message>
-    <message>
         <source>The folders that this deployment created are deleted, or renamed if they contain more than the product pack.</source>
         <translation>As pastas que esta implantação criou são excluídas, ou renomeadas se contiverem mais do que o pacote do produto.</translation>
     </message>
@@ -10467,10 +10351,6 @@
     <message>
         <source>Start together when the nodes above are running.</source>
         <translation>Iniciam juntos quando os nós acima estiverem em execução.</translation>
-    </message>
-    <message>
-        <source>Administrators of the existing nodes</source>
-        <translation>Administradores dos nós existentes</translation>
     </message>
     <message>
         <source>Administrator of %1</source>
@@ -11212,20 +11092,8 @@
         <translation>Reinicie os analisadores. Se o erro voltar, leia o log do executor</translation>
     </message>
     <message>
-        <source>This has no effect with %1</source>
-        <translation>Isto não tem efeito com %1</translation>
-    </message>
-    <message>
-        <source>This has no effect without %1</source>
-        <translation>Isto não tem efeito sem %1</translation>
-    </message>
-    <message>
         <source>Correct these errors in %1, and repeat the command.</source>
         <translation>Corrija estes erros em %1 e repita o comando.</translation>
-    </message>
-    <message>
-        <source>This has no effect, because SSH is not used</source>
-        <translation>Isto não tem efeito, porque o SSH não é usado</translation>
     </message>
     <message>
         <source>Unknown ID %1. `das-setup explain` lists all IDs.</source>
@@ -11354,10 +11222,6 @@
     <message>
         <source>Install tzdata-legacy on the database server, or give this host a time zone with a current name</source>
         <translation>Instale o tzdata-legacy no servidor de banco de dados, ou dê a este host um fuso horário com um nome atual</translation>
-    </message>
-    <message>
-        <source>Check the password, that the user may sign in from this host, and that the driver suits its Java</source>
-        <translation>Verifique a senha, se o usuário pode fazer login a partir deste host e se o driver é adequado ao Java dele</translation>
     </message>
     <message>
         <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET %2</source>
@@ -11804,30 +11668,6 @@
         <translation>reiniciado, porque o Spark havia perdido sua aplicação</translation>
     </message>
     <message>
-        <source>The plan&apos;s JDBC driver replaces one that is newer, or whose version cannot be compared with it. An older driver may be unable to connect. To keep the driver of the nodes, remove the jar from the plan.</source>
-        <translation>O driver JDBC do plano substitui um mais recente, ou cuja versão não pode ser comparada com a dele. Um driver mais antigo pode não conseguir se conectar. Para manter o driver dos nós, remova o jar do plano.</translation>
-    </message>
-    <message>
-        <source>Replace the driver with one that may be older?</source>
-        <translation>Substituir o driver por um que pode ser mais antigo?</translation>
-    </message>
-    <message>
-        <source>Replace the driver with one that may be older</source>
-        <translation>Substituir o driver por um que pode ser mais antigo</translation>
-    </message>
-    <message>
-        <source>The plan&apos;s JDBC driver replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the driver, remove the jar from the plan.</source>
-        <translation>O driver JDBC do plano substitui um que é compartilhado por todos os servidores do Enterprise Integrator nessa pasta. Reinicie também os outros, se eles o usarem. Para manter o driver, remova o jar do plano.</translation>
-    </message>
-    <message>
-        <source>Replace the driver for the other servers too?</source>
-        <translation>Substituir o driver também para os outros servidores?</translation>
-    </message>
-    <message>
-        <source>Replace the driver for the other servers too</source>
-        <translation>Substituir o driver também para os outros servidores</translation>
-    </message>
-    <message>
         <source>restarts, because it is shutting down</source>
         <translation>reinicia, porque está sendo encerrado</translation>
     </message>
@@ -11856,14 +11696,6 @@
         <translation>Escolha um jar no plano. A implantação remove os outros</translation>
     </message>
     <message>
-        <source>A node has no driver yet, or its jars are not on this computer</source>
-        <translation>Um nó ainda não tem driver, ou seus jars não estão neste computador</translation>
-    </message>
-    <message>
-        <source>Change and restart one node at a time. For another time zone or cluster domain, stop all nodes first.</source>
-        <translation>Altere e reinicie um nó de cada vez. Para outro fuso horário ou domínio do cluster, pare primeiro todos os nós.</translation>
-    </message>
-    <message>
         <source>Remove %1 from %2 in %3. That option would keep Spark&apos;s executors from using the time zone %4</source>
         <translation>Remova %1 de %2 em %3. Essa opção impediria os executores do Spark de usar o fuso horário %4</translation>
     </message>
@@ -11886,10 +11718,6 @@
     <message>
         <source>The time zone is %1 on the servers, but %2 in the plan</source>
         <translation>O fuso horário é %1 nos servidores, mas %2 no plano</translation>
-    </message>
-    <message>
-        <source>The time zone has changed, so first stop the servers of all nodes: %1</source>
-        <translation>O fuso horário mudou, então pare primeiro os servidores de todos os nós: %1</translation>
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every day.</source>
@@ -12046,10 +11874,6 @@
         <translation>Pare todos os nós antes de iniciar qualquer um, porque servidores com os arquivos antigos e com os novos não devem se encontrar</translation>
     </message>
     <message>
-        <source>Restart one node at a time</source>
-        <translation>Reinicie um nó de cada vez</translation>
-    </message>
-    <message>
         <source>%1, from bundles</source>
         <translation>%1, a partir de bundles</translation>
     </message>
@@ -12060,10 +11884,6 @@
     <message>
         <source>An interrupted change of its files was finished first</source>
         <translation>Uma alteração interrompida de seus arquivos foi concluída primeiro</translation>
-    </message>
-    <message>
-        <source>To restart a running node, follow the first steps of its START-HERE.txt.</source>
-        <translation>Para reiniciar um nó em execução, siga os primeiros passos do START-HERE.txt dele.</translation>
     </message>
     <message>
         <source>Only the interrupted change was finished</source>
@@ -12319,16 +12139,8 @@
         <translation>Primeiro, copie cada pasta para o respectivo host, como %1.</translation>
     </message>
     <message>
-        <source>Stops the server for good, because the plan no longer has it.</source>
-        <translation>Para o servidor definitivamente, pois ele não está mais no plano.</translation>
-    </message>
-    <message>
         <source>Its earlier bundle is missing or damaged, so all its files count as changed</source>
         <translation>Seu bundle anterior está ausente ou danificado, por isso todos os seus arquivos contam como alterados</translation>
-    </message>
-    <message>
-        <source>These bundles have another database or Subversion password than the folders of: %1.</source>
-        <translation>Estes bundles têm uma senha do banco de dados ou do Subversion diferente da que está nas pastas de: %1.</translation>
     </message>
     <message>
         <source>Testing the services</source>
@@ -12345,10 +12157,6 @@
     <message>
         <source>No configuration file was changed.</source>
         <translation>Nenhum arquivo de configuração foi alterado.</translation>
-    </message>
-    <message>
-        <source>To prepare the host of a new node and start it, follow &quot;%1&quot; in its START-HERE.txt.</source>
-        <translation>Para preparar o host de um novo nó e iniciá-lo, siga &quot;%1&quot; no START-HERE.txt dele.</translation>
     </message>
     <message>
         <source>Only Java and the installation folders were checked</source>
@@ -12468,10 +12276,6 @@
     <message>
         <source>or deploys over SSH</source>
         <translation>ou implanta via SSH</translation>
-    </message>
-    <message>
-        <source>Add these jars to the plan, and repeat this command. For bundles, --fetch-jars downloads them. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
-        <translation>Adicione estes jars ao plano e repita este comando. Para os bundles, --fetch-jars os baixa. Caso contrário, o administrador de cada nó deve adicioná-los, como descreve o START-HERE.txt.</translation>
     </message>
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
@@ -12690,10 +12494,6 @@
         <translation>Adicione os nomes de todos os hosts do HBase e do ZooKeeper ao DNS ou ao arquivo hosts. Verificar hosts, na página Nós, ou `das-setup deploy --check` testa a conexão a partir de cada nó</translation>
     </message>
     <message>
-        <source>Check address, port and firewall. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
-        <translation>Verifique o endereço, a porta e o firewall. Verificar hosts, na página Nós, ou `das-setup deploy --check` testa a conexão a partir de cada nó</translation>
-    </message>
-    <message>
         <source>Check that all indexers run, then index those events again: click Index again on the Cluster page, or run `das-setup reindex`</source>
         <translation>Verifique se todos os indexadores estão em execução e indexe esses eventos novamente: clique em Indexar novamente na página Cluster, ou execute `das-setup reindex`</translation>
     </message>
@@ -12776,6 +12576,522 @@
     <message>
         <source>a backup of its edited files stays in das-setup-backup, and can contain passwords and the key</source>
         <translation>um backup de seus arquivos editados permanece em das-setup-backup e pode conter senhas e a chave</translation>
+    </message>
+    <message>
+        <source>%1 can only be used with %2</source>
+        <translation>%1 só pode ser usado com %2</translation>
+    </message>
+    <message>
+        <source>Remove %1, because SSH is not used</source>
+        <translation>Remova %1, pois o SSH não é usado</translation>
+    </message>
+    <message>
+        <source>Prints the SQL that creates the databases and their user, or creates the databases</source>
+        <translation>Exibe o SQL que cria os bancos de dados e o usuário deles, ou cria os bancos de dados</translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, and Java and a network only for --fetch-jars. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation>Primeiro verifica todos os nós, mostra o que será alterado e pergunta antes de parar um servidor em execução. Via SSH, os bancos de dados e as tabelas que faltam são criados, e os servidores em execução reiniciam um após o outro se os arquivos deles mudaram. Os nós implantados mantêm suas senhas, a menos que --secrets ou o ambiente tenha senhas novas. Com --local, não precisa de root, e só precisa de Java e de rede para --fetch-jars. Ctrl-C interrompe após a etapa atual; o mesmo comando retoma desse ponto. Código de saída 1: um nó falhou ou o cluster não funciona depois.</translation>
+    </message>
+    <message>
+        <source>Repeat this command with --fetch-jars, or after you have added these jars to the plan. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
+        <translation>Repita este comando com --fetch-jars ou depois de adicionar estes jars ao plano. Caso contrário, o administrador de cada nó deve adicioná-los, como descreve o START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>What changes</source>
+        <translation>O que muda</translation>
+    </message>
+    <message>
+        <source>Choose a value for %1, and pass it for each node with --secrets FILE or %2. With --node, none is generated, because all nodes need the same one</source>
+        <translation>Escolha um valor para %1 e informe-o para cada nó com --secrets FILE ou %2. Com --node, nenhum é gerado, pois todos os nós precisam do mesmo</translation>
+    </message>
+    <message>
+        <source>Enter them as urlOptions of the connection in the plan</source>
+        <translation>Informe-os como urlOptions da conexão no plano</translation>
+    </message>
+    <message>
+        <source>Enter them as driverJar and urlOptions of the connection in the plan, and %1 as driverClass. Then run `das-setup test --fetch-jars`</source>
+        <translation>Informe-os como driverJar e urlOptions da conexão no plano, e %1 como driverClass. Depois execute `das-setup test --fetch-jars`</translation>
+    </message>
+    <message>
+        <source>The user and the password were not tested</source>
+        <translation>O usuário e a senha não foram testados</translation>
+    </message>
+    <message>
+        <source>Compression codec of Spark</source>
+        <translation>Codec de compressão do Spark</translation>
+    </message>
+    <message>
+        <source>%1 is a presenter in HA mode</source>
+        <translation>%1 é um presenter no modo HA</translation>
+    </message>
+    <message>
+        <source>It never processes events, so it cannot take over from a worker. It stays a presenter, unless you change its roles.</source>
+        <translation>Ele nunca processa eventos, por isso não pode assumir o lugar de um worker. Continua sendo presenter, a menos que você altere as funções dele.</translation>
+    </message>
+    <message>
+        <source>Send no events to it</source>
+        <translation>Não envie eventos a ele</translation>
+    </message>
+    <message>
+        <source>the compression codec of Spark</source>
+        <translation>o codec de compressão do Spark</translation>
+    </message>
+    <message>
+        <source>has no configuration file of %1 in its place. Put the files below %2, in the same folders as on the server</source>
+        <translation>não tem nenhum arquivo de configuração do %1 no lugar esperado. Coloque os arquivos dentro de %2, nas mesmas pastas que no servidor</translation>
+    </message>
+    <message>
+        <source>No node has a key of its own in the JKS format. Copy a keystore of another format by hand. To create a key, run `das-setup keys` without --from-nodes</source>
+        <translation>Nenhum nó tem uma chave própria no formato JKS. Se o keystore tiver outro formato, copie-o manualmente. Para criar uma chave, execute `das-setup keys` sem --from-nodes</translation>
+    </message>
+    <message>
+        <source>%1 still contains the old address %2 (lines: %3); change it there if it means this node</source>
+        <translation>%1 ainda contém o endereço antigo %2 (linhas: %3); altere-o ali se ele se referir a este nó</translation>
+    </message>
+    <message>
+        <source>%1 is copied from %2, and still contains %3 (lines: %4); change it there if it means this node</source>
+        <translation>%1 é copiado de %2 e ainda contém %3 (linhas: %4); altere isso ali se se referir a este nó</translation>
+    </message>
+    <message>
+        <source>%1 could not start, because %2 has the line ends of Windows. Convert the file with dos2unix, or copy it from the original pack</source>
+        <translation>%1 não pôde iniciar, pois %2 tem finais de linha do Windows. Converta o arquivo com dos2unix ou copie-o do pacote original</translation>
+    </message>
+    <message>
+        <source>The certificate of the nodes changes.</source>
+        <translation>O certificado dos nós será alterado.</translation>
+    </message>
+    <message>
+        <source>New jar: %1</source>
+        <translation>Novo jar: %1</translation>
+    </message>
+    <message>
+        <source>Removed jar: %1</source>
+        <translation>Jar removido: %1</translation>
+    </message>
+    <message>
+        <source>Changed files: %1</source>
+        <translation>Arquivos alterados: %1</translation>
+    </message>
+    <message>
+        <source>Adapts the rules to the new list of ports.</source>
+        <translation>Adapta as regras à nova lista de portas.</translation>
+    </message>
+    <message>
+        <source>Follow START-HERE.txt as soon as the other nodes start or run.</source>
+        <translation>Siga o START-HERE.txt assim que os outros nós estiverem iniciando ou em execução.</translation>
+    </message>
+    <message>
+        <source>Lets %1 start first, as START-HERE.txt describes.</source>
+        <translation>Deixa %1 iniciar primeiro, como descreve o START-HERE.txt.</translation>
+    </message>
+    <message>
+        <source>Trust the new certificate before any node restarts, and keep the present one. Otherwise the publishers send nothing.</source>
+        <translation>Confie no novo certificado antes que qualquer nó reinicie e mantenha o atual. Caso contrário, os publicadores não enviam nada.</translation>
+    </message>
+    <message>
+        <source>Install each zip on its node</source>
+        <translation>Instalar cada zip no respectivo nó</translation>
+    </message>
+    <message>
+        <source>Its UPDATE.txt has the commands. This change needs no restart.</source>
+        <translation>O respectivo UPDATE.txt contém os comandos. Esta alteração não exige reinício.</translation>
+    </message>
+    <message>
+        <source>The servers keep running. Its UPDATE.txt has the commands for this step and for the restart.</source>
+        <translation>Os servidores continuam em execução. O UPDATE.txt de cada zip contém os comandos para esta etapa e para o reinício.</translation>
+    </message>
+    <message>
+        <source>Its UPDATE.txt has the commands for the restart.</source>
+        <translation>O respectivo UPDATE.txt contém os comandos para o reinício.</translation>
+    </message>
+    <message>
+        <source>Read the instructions in each changed folder</source>
+        <translation>Ler as instruções em cada pasta alterada</translation>
+    </message>
+    <message>
+        <source>Close the event ports of all receivers</source>
+        <translation>Fechar as portas de eventos de todos os receptores</translation>
+    </message>
+    <message>
+        <source>Otherwise events are lost while the servers start.</source>
+        <translation>Caso contrário, eventos são perdidos enquanto os servidores iniciam.</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>Reiniciar %1</translation>
+    </message>
+    <message>
+        <source>The other nodes keep running.</source>
+        <translation>Os outros nós continuam em execução.</translation>
+    </message>
+    <message>
+        <source>Stop all nodes</source>
+        <translation>Parar todos os nós</translation>
+    </message>
+    <message>
+        <source>The cluster pauses for some minutes. It loses the counts of the last minute, the state of execution plans, and the events that exceed a publisher&apos;s queue.</source>
+        <translation>O cluster fica pausado por alguns minutos. Ele perde as contagens do último minuto, o estado dos planos de execução e os eventos que não cabem na fila de um publicador.</translation>
+    </message>
+    <message>
+        <source>Nodes in two time zones would spoil the daily sums.</source>
+        <translation>Nós em dois fusos horários distorceriam as somas diárias.</translation>
+    </message>
+    <message>
+        <source>Start all nodes</source>
+        <translation>Iniciar todos os nós</translation>
+    </message>
+    <message>
+        <source>Wait until the start has ended.</source>
+        <translation>Aguarde até que a inicialização termine.</translation>
+    </message>
+    <message>
+        <source>%1 starts first. No node waits for the end of another one&apos;s start.</source>
+        <translation>%1 inicia primeiro. Nenhum nó espera outro terminar de iniciar.</translation>
+    </message>
+    <message>
+        <source>Open the event ports</source>
+        <translation>Abrir as portas de eventos</translation>
+    </message>
+    <message>
+        <source>Wait until all nodes have started.</source>
+        <translation>Aguarde até que todos os nós tenham iniciado.</translation>
+    </message>
+    <message>
+        <source>Wait until all nodes have started. Open those of %1 first, and the others a minute later.</source>
+        <translation>Aguarde até que todos os nós tenham iniciado. Abra primeiro as portas de %1 e, um minuto depois, as demais.</translation>
+    </message>
+    <message>
+        <source>Check the nodes</source>
+        <translation>Verificar os nós</translation>
+    </message>
+    <message>
+        <source>Each administrator sends you the status of the node.</source>
+        <translation>Cada administrador envia a você o status do nó.</translation>
+    </message>
+    <message>
+        <source>What to do</source>
+        <translation>O que fazer</translation>
+    </message>
+    <message>
+        <source>Earlier changes have steps of their own, which the runbook lists. Make sure that they were done.</source>
+        <translation>As alterações anteriores têm etapas próprias, listadas no runbook. Certifique-se de que elas foram realizadas.</translation>
+    </message>
+    <message>
+        <source>Stops the server for good, because the plan no longer has it. The last section of its UPDATE.txt has the commands.</source>
+        <translation>Para o servidor definitivamente, pois ele não está mais no plano. A última seção do UPDATE.txt dele contém os comandos.</translation>
+    </message>
+    <message>
+        <source>Passes its shards to the other indexers, or searches can miss events. Then clears its passwords and its key.</source>
+        <translation>Passa os shards dele aos outros indexadores; senão, as pesquisas podem omitir eventos. Depois apaga as senhas e a chave dele.</translation>
+    </message>
+    <message>
+        <source>Clears its passwords and its key.</source>
+        <translation>Apaga as senhas e a chave dele.</translation>
+    </message>
+    <message>
+        <source>The password is right, and the databases exist.</source>
+        <translation>A senha está correta e os bancos de dados existem.</translation>
+    </message>
+    <message>
+        <source>The nodes&apos; driver was not run.</source>
+        <translation>O driver dos nós não foi executado.</translation>
+    </message>
+    <message>
+        <source>These bundles have another database or Subversion password than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept service-password. Otherwise, create the bundles again with the current password.</source>
+        <translation>Estes bundles têm uma senha de banco de dados ou do Subversion diferente da que consta nos arquivos ou nos bundles anteriores de: %1. Se isso for intencional, peça aos administradores deles que instalem com --accept service-password. Caso contrário, crie os bundles novamente com a senha atual.</translation>
+    </message>
+    <message>
+        <source>The nodes get another key. All publishers must trust its certificate before any node restarts, or they send no events. Passwords that the servers have encrypted with the present key must be entered again. The page &quot;The cluster&apos;s key pair&quot; of the guide has the steps.</source>
+        <translation>Os nós recebem outra chave. Todos os publicadores devem confiar no certificado dela antes que qualquer nó reinicie; senão, não enviam eventos. As senhas que os servidores criptografaram com a chave atual devem ser informadas novamente. As etapas estão na página “The cluster&apos;s key pair” do guia.</translation>
+    </message>
+    <message>
+        <source>The servers return to their earlier databases, and no longer show what they have stored since. DAS Setup copies no data.</source>
+        <translation>Os servidores voltam aos bancos de dados anteriores e deixam de mostrar o que armazenaram desde então. O DAS Setup não copia dados.</translation>
+    </message>
+    <message>
+        <source>The earlier registry mounts delete the dashboards and settings in the local registries.</source>
+        <translation>As montagens anteriores do registro excluem os dashboards e as configurações dos registros locais.</translation>
+    </message>
+    <message>
+        <source>The Subversion URL changes, but a server keeps the URL of its working copy until you run &quot;svn relocate&quot; there.</source>
+        <translation>A URL do Subversion será alterada, mas um servidor mantém a URL da sua cópia de trabalho até você executar &quot;svn relocate&quot; nele.</translation>
+    </message>
+    <message>
+        <source>Delete older events from now on?</source>
+        <translation>Excluir os eventos mais antigos de agora em diante?</translation>
+    </message>
+    <message>
+        <source>Change the administrator&apos;s password?</source>
+        <translation>Alterar a senha do administrador?</translation>
+    </message>
+    <message>
+        <source>Change the password of a database or of Subversion?</source>
+        <translation>Alterar a senha de um banco de dados ou do Subversion?</translation>
+    </message>
+    <message>
+        <source>Change the JDBC driver or the SVN client libraries?</source>
+        <translation>Alterar o driver JDBC ou as bibliotecas cliente do SVN?</translation>
+    </message>
+    <message>
+        <source>Change the Subversion URL?</source>
+        <translation>Alterar a URL do Subversion?</translation>
+    </message>
+    <message>
+        <source>Compared with the folders that were written on %1.</source>
+        <translation>Comparado com as pastas gravadas em %1.</translation>
+    </message>
+    <message>
+        <source>Nothing differs from the folders that were written on %1.</source>
+        <translation>Nada difere das pastas gravadas em %1.</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s JDBC driver or SVN client library replaces one that is newer, or whose version cannot be compared with it. An older jar may be unable to connect. To keep the jar of the nodes, remove the other from the plan.</source>
+        <translation>O driver JDBC ou a biblioteca cliente do SVN do plano substitui um jar mais recente ou cuja versão não pode ser comparada com a sua. Um jar mais antigo pode não conseguir se conectar. Para manter o jar dos nós, remova o outro do plano.</translation>
+    </message>
+    <message>
+        <source>Replace the jar with one that may be older?</source>
+        <translation>Substituir o jar por um que pode ser mais antigo?</translation>
+    </message>
+    <message>
+        <source>Replace the jar with one that may be older</source>
+        <translation>Substituir o jar por um que pode ser mais antigo</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s JDBC driver or SVN client library replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the jar, remove the other from the plan.</source>
+        <translation>O driver JDBC ou a biblioteca cliente do SVN do plano substitui um jar compartilhado por todos os servidores do Enterprise Integrator nessa pasta. Reinicie também os outros, se eles o usarem. Para manter o jar, remova o outro do plano.</translation>
+    </message>
+    <message>
+        <source>Replace the jar for the other servers too?</source>
+        <translation>Substituir o jar também para os outros servidores?</translation>
+    </message>
+    <message>
+        <source>Replace the jar for the other servers too</source>
+        <translation>Substituir o jar também para os outros servidores</translation>
+    </message>
+    <message>
+        <source>%1 is not on this computer yet</source>
+        <translation>%1 ainda não está neste computador</translation>
+    </message>
+    <message>
+        <source>%1 ignores the URL parameter sslMode</source>
+        <translation>%1 ignora o parâmetro da URL sslMode</translation>
+    </message>
+    <message>
+        <source>The nodes would not encrypt or verify as the parameter demands.</source>
+        <translation>Os nós não criptografariam nem verificariam a conexão como ele indica.</translation>
+    </message>
+    <message>
+        <source>Use %1 with %2</source>
+        <translation>Usar %1 com %2</translation>
+    </message>
+    <message>
+        <source>The private key may be one that WSO2 has published</source>
+        <translation>A chave privada pode ser uma que a WSO2 publicou</translation>
+    </message>
+    <message>
+        <source>Its certificate has WSO2&apos;s subject, but the key is none of the known default keys. DAS Setup protects it as your own.</source>
+        <translation>O certificado dela tem a WSO2 como titular, mas a chave não é nenhuma das chaves padrão conhecidas. O DAS Setup a protege como se fosse sua.</translation>
+    </message>
+    <message>
+        <source>If you have not created this key yourself, give the cluster a new key pair</source>
+        <translation>Se você mesmo não criou esta chave, dê ao cluster um novo par de chaves</translation>
+    </message>
+    <message>
+        <source>%1 has the line ends of Windows in %2</source>
+        <translation>%1 tem finais de linha do Windows em %2</translation>
+    </message>
+    <message>
+        <source>The shell cannot run that script, so the server does not start.</source>
+        <translation>O shell não consegue executar esse script, por isso o servidor não inicia.</translation>
+    </message>
+    <message>
+        <source>Convert the file with dos2unix, or copy it from the original pack</source>
+        <translation>Converta o arquivo com dos2unix ou copie-o do pacote original</translation>
+    </message>
+    <message>
+        <source>Spark has no codec &quot;%1&quot;</source>
+        <translation>O Spark não tem o codec &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>Spark would fail to start.</source>
+        <translation>O Spark não conseguiria iniciar.</translation>
+    </message>
+    <message>
+        <source>To restart a running node, follow its UPDATE.txt.</source>
+        <translation>Para reiniciar um nó em execução, siga o UPDATE.txt dele.</translation>
+    </message>
+    <message>
+        <source>To prepare the host of a new node and start it, follow its START-HERE.txt.</source>
+        <translation>Para preparar o host de um novo nó e iniciar o nó, siga o START-HERE.txt dele.</translation>
+    </message>
+    <message>
+        <source>Encrypt the connection</source>
+        <translation>Criptografar a conexão</translation>
+    </message>
+    <message>
+        <source>Check the user and the password</source>
+        <translation>Verifique o usuário e a senha</translation>
+    </message>
+    <message>
+        <source>The driver has signed in</source>
+        <translation>O driver fez login</translation>
+    </message>
+    <message>
+        <source>Requires the driver</source>
+        <translation>Requer o driver</translation>
+    </message>
+    <message>
+        <source>The nodes must trust the certificate too. Only the check of the driver tests that</source>
+        <translation>Os nós também devem confiar no certificado. Só a verificação do driver testa isso</translation>
+    </message>
+    <message>
+        <source>Not all region servers were tested, because the time was up</source>
+        <translation>Nem todos os region servers foram testados, pois o tempo se esgotou</translation>
+    </message>
+    <message>
+        <source>Allow more time for the test</source>
+        <translation>Dê mais tempo ao teste</translation>
+    </message>
+    <message>
+        <source>The driver was not run: %1</source>
+        <translation>O driver não foi executado: %1</translation>
+    </message>
+    <message>
+        <source>this computer has no trusted copy of its jar</source>
+        <translation>este computador não tem nenhum jar dele cuja execução seja permitida</translation>
+    </message>
+    <message>
+        <source>Click Download or choose the nodes&apos; jar on the Databases page, or run `das-setup test --fetch-jars`</source>
+        <translation>Clique em Baixar ou escolha o jar dos nós na página Bancos de dados, ou execute `das-setup test --fetch-jars`</translation>
+    </message>
+    <message>
+        <source>this build lacks the program for that</source>
+        <translation>esta compilação não inclui o programa necessário</translation>
+    </message>
+    <message>
+        <source>Install a JDK, and build DAS Setup again</source>
+        <translation>Instale um JDK e compile o DAS Setup novamente</translation>
+    </message>
+    <message>
+        <source>this computer has no Java</source>
+        <translation>este computador não tem Java</translation>
+    </message>
+    <message>
+        <source>Install Java 8 or later, and test again</source>
+        <translation>Instale o Java 8 ou posterior e teste novamente</translation>
+    </message>
+    <message>
+        <source>%1 needs a newer Java than the nodes have</source>
+        <translation>%1 precisa de um Java mais recente que o dos nós</translation>
+    </message>
+    <message>
+        <source>Import the certificate of the server&apos;s authority (CA) into client-truststore.jks of the product pack or of each node</source>
+        <translation>Importe o certificado da autoridade certificadora (CA) do servidor no client-truststore.jks do pacote do produto ou de cada nó</translation>
+    </message>
+    <message>
+        <source>no database exists yet</source>
+        <translation>ainda não existe nenhum banco de dados</translation>
+    </message>
+    <message>
+        <source>Create the databases, and test again</source>
+        <translation>Crie os bancos de dados e teste novamente</translation>
+    </message>
+    <message>
+        <source>it needs certificates or host names that only the nodes have</source>
+        <translation>ele precisa de certificados ou nomes de host que só os nós têm</translation>
+    </message>
+    <message>
+        <source>After the first start, look for errors of the database in a node&apos;s log</source>
+        <translation>Após a primeira inicialização, procure erros do banco de dados no log de um nó</translation>
+    </message>
+    <message>
+        <source>Check the password, and that the user may sign in from this host</source>
+        <translation>Verifique a senha e se o usuário pode fazer login a partir deste host</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page, or run `das-setup test`. Also check the privileges of the user from this host</source>
+        <translation>Teste a conexão na página Bancos de dados, ou execute `das-setup test`. Verifique também os privilégios do usuário a partir deste host</translation>
+    </message>
+    <message>
+        <source>%1 rejects some time zones of the database host, such as daylight saving time</source>
+        <translation>%1 rejeita alguns fusos horários do host do banco de dados, como os do horário de verão</translation>
+    </message>
+    <message>
+        <source>Use Connector/J 8.0.23 or newer, or add that host&apos;s time zone to the JDBC URL, as in serverTimezone=Europe/Berlin</source>
+        <translation>Use o Connector/J 8.0.23 ou posterior, ou adicione o fuso horário desse host à URL JDBC, como em serverTimezone=Europe/Berlin</translation>
+    </message>
+    <message>
+        <source>%1 does not report the database as MySQL, so analytics will not recognize it</source>
+        <translation>%1 não informa o banco de dados como MySQL, por isso o Analytics não o reconhecerá</translation>
+    </message>
+    <message>
+        <source>Add useMysqlMetadata=true to the JDBC URL, or use MySQL Connector/J</source>
+        <translation>Adicione useMysqlMetadata=true à URL JDBC, ou use o MySQL Connector/J</translation>
+    </message>
+    <message>
+        <source>The driver encrypts the connection only if the JDBC URL requires it</source>
+        <translation>O driver só criptografa a conexão se a URL JDBC exigir</translation>
+    </message>
+    <message>
+        <source>The driver does not encrypt a connection, although the URL parameters ask for that</source>
+        <translation>O driver não criptografa uma conexão, embora os parâmetros da URL peçam isso</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page, or run `das-setup test`. The test offers a driver and URL parameters that work</source>
+        <translation>Teste a conexão na página Bancos de dados, ou execute `das-setup test`. O teste oferece um driver e parâmetros da URL que funcionam</translation>
+    </message>
+    <message>
+        <source>Turn on TLS on the server, or remove these parameters from the JDBC URL</source>
+        <translation>Ative o TLS no servidor, ou remova estes parâmetros da URL JDBC</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need %1 and the URL parameters %2</source>
+        <translation>Para criptografar a conexão, os nós precisam de %1 e dos parâmetros da URL %2</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need the URL parameters %1</source>
+        <translation>Para criptografar a conexão, os nós precisam dos parâmetros da URL %1</translation>
+    </message>
+    <message>
+        <source>The driver connects only to the primary server</source>
+        <translation>O driver só se conecta ao servidor primário</translation>
+    </message>
+    <message>
+        <source>The nodes accept it, but this test does not. To test the rest, set the environment variable SSL_CERT_FILE to a PEM file with its issuer</source>
+        <translation>Os nós o aceitam, mas este teste não. Para testar o restante, defina a variável de ambiente SSL_CERT_FILE com um arquivo PEM que contenha o emissor dele</translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall, and the driver of an encrypted connection. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>Verifique o endereço, a porta e o firewall e, se a conexão for criptografada, o driver. Verificar hosts, na página Nós, ou `das-setup deploy --check` testa a conexão a partir de cada nó</translation>
+    </message>
+    <message>
+        <source>These bundles have another database or Subversion password than the folders of: %1.</source>
+        <translation>Estes bundles têm uma senha de banco de dados ou do Subversion diferente da que consta nas pastas de: %1.</translation>
+    </message>
+    <message>
+        <source>The nodes would fail in the same way. Check the URL parameters and the version of the driver</source>
+        <translation>Os nós falhariam da mesma forma. Verifique os parâmetros da URL e a versão do driver</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need other URL parameters.</source>
+        <translation>Para criptografar a conexão, os nós precisam de outros parâmetros da URL.</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need %1 and other URL parameters.</source>
+        <translation>Para criptografar a conexão, os nós precisam de %1 e de outros parâmetros da URL.</translation>
+    </message>
+    <message>
+        <source>Follow the node&apos;s UPDATE.txt, or restart it with DAS Setup</source>
+        <translation>Siga o UPDATE.txt do nó ou reinicie-o com o DAS Setup</translation>
+    </message>
+    <message>
+        <source>%1 had no earlier bundles of this plan, so nothing was compared. To name a change and its steps, use the folder of the last set.</source>
+        <translation>%1 não tinha bundles anteriores deste plano, por isso nada foi comparado. Para indicar uma alteração e suas etapas, use a pasta do último conjunto.</translation>
+    </message>
+    <message>
+        <source>The key of the nodes changes, so passwords that they have encrypted must be entered again.</source>
+        <translation>A chave dos nós muda, por isso as senhas que eles criptografaram precisam ser informadas novamente.</translation>
     </message>
 </context>
 <context>
@@ -12969,6 +13285,22 @@
         <source>The administrator of each node installs its new zip.</source>
         <translation>O administrador de cada nó instala o novo zip desse nó.</translation>
     </message>
+    <message>
+        <source>Choose another folder</source>
+        <translation>Escolha outra pasta</translation>
+    </message>
+    <message>
+        <source>%1 contains the bundles of another plan.</source>
+        <translation>%1 contém os bundles de outro plano.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bundles with %1</source>
+        <comment>with 3 changes</comment>
+        <translation>
+            <numerusform>%n bundle com %1</numerusform>
+            <numerusform>%n bundles com %1</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::ChangeList</name>
@@ -13111,6 +13443,10 @@ antes: %2</translation>
     <message>
         <source>Show passw&amp;ords</source>
         <translation>M&amp;ostrar senhas</translation>
+    </message>
+    <message>
+        <source>This file is copied from %1 without a change.</source>
+        <translation>Este arquivo é copiado de %1 sem alterações.</translation>
     </message>
 </context>
 <context>
@@ -13919,10 +14255,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Ir para %1</translation>
     </message>
     <message>
-        <source>Who gets what, in this order</source>
-        <translation>Quem recebe o quê, nesta ordem</translation>
-    </message>
-    <message>
         <source>Open &amp;runbook</source>
         <translation>Abrir runboo&amp;k</translation>
     </message>
@@ -14389,10 +14721,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Para voltar a configurações anteriores, implante um plano anterior.</translation>
     </message>
     <message>
-        <source>The deployments that are in effect and the last bundles, newest first.</source>
-        <translation>As implantações em vigor e os últimos bundles, a partir do mais recente.</translation>
-    </message>
-    <message>
         <source>Folders on this computer: %1</source>
         <translation>Pastas neste computador: %1</translation>
     </message>
@@ -14401,8 +14729,24 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Bundles: %1</translation>
     </message>
     <message>
-        <source>They are in %1. No node was seen to have installed them.</source>
-        <translation>Eles estão em %1. Não se constatou a instalação deles em nenhum nó.</translation>
+        <source>The first installation of: %1</source>
+        <translation>A primeira instalação de: %1</translation>
+    </message>
+    <message>
+        <source>They were created in %1.</source>
+        <translation>Eles foram criados em %1.</translation>
+    </message>
+    <message>
+        <source>To take them back, run this in the folder of each node, and restart as UPDATE.txt describes: %1</source>
+        <translation>Para desfazê-los, execute isto na pasta de cada nó e reinicie como descreve o UPDATE.txt: %1</translation>
+    </message>
+    <message>
+        <source>The deployments that are in effect and the sets of bundles, newest first.</source>
+        <translation>As implantações em vigor e os conjuntos de bundles, do mais recente ao mais antigo.</translation>
+    </message>
+    <message>
+        <source>No node was seen to have installed them.</source>
+        <translation>Não foi constatado que algum nó os tenha instalado.</translation>
     </message>
 </context>
 <context>
@@ -16111,6 +16455,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>The cluster&apos;s key is in %1. Back up that folder.</source>
         <translation>A chave do cluster está em %1. Faça backup dessa pasta.</translation>
     </message>
+    <message>
+        <source>Changes</source>
+        <translation>Alterações</translation>
+    </message>
 </context>
 <context>
     <name>das::ReviewView</name>
@@ -17657,6 +18005,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>A setting of the connection pool</source>
         <translation>Uma configuração do pool de conexões</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s default codec fails if /tmp is mounted with noexec</source>
+        <translation>O codec padrão do Spark falha se /tmp estiver montado com noexec</translation>
     </message>
 </context>
 </TS>

@@ -932,10 +932,6 @@
         <translation>HBase 没有 RegionServer</translation>
     </message>
     <message>
-        <source>The time was up</source>
-        <translation>已超时</translation>
-    </message>
-    <message>
         <source>ZooKeeper does not know the HBase servers</source>
         <translation>ZooKeeper 中没有 HBase 服务器的信息</translation>
     </message>
@@ -1252,24 +1248,12 @@
         <translation>URL 参数要求加密，但服务器不支持</translation>
     </message>
     <message>
-        <source>The plan has no driver class</source>
-        <translation>方案中没有驱动类</translation>
-    </message>
-    <message>
-        <source>Use com.mysql.jdbc.Driver, or %1 from Connector/J 8 on</source>
-        <translation>请使用 com.mysql.jdbc.Driver；从 Connector/J 8 起使用 %1</translation>
-    </message>
-    <message>
         <source>%1 does not contain the class %2</source>
         <translation>%1 不包含类 %2</translation>
     </message>
     <message>
         <source>%1 is too old for %2</source>
         <translation>%1 版本过低，不适用于 %2</translation>
-    </message>
-    <message>
-        <source>%1 works with %2</source>
-        <translation>%1 与 %2 兼容</translation>
     </message>
     <message>
         <source>Access denied for %1 on %2: wrong user or password</source>
@@ -1346,10 +1330,6 @@
     <message>
         <source>%2 accepts only encrypted connections</source>
         <translation>%2 只接受加密连接</translation>
-    </message>
-    <message>
-        <source>Remove useSSL=false from the JDBC URL</source>
-        <translation>请从 JDBC URL 中删除 useSSL=false</translation>
     </message>
     <message>
         <source>%1 uses a sign-in method that is not available here: %3</source>
@@ -3570,10 +3550,6 @@
         <translation>包含密码的 JSON 文件，须仅您本人可读</translation>
     </message>
     <message>
-        <source>Prints the SQL that creates the databases, or creates them</source>
-        <translation>输出用于创建数据库的 SQL，或直接创建数据库</translation>
-    </message>
-    <message>
         <source>Draws the cluster as an SVG file</source>
         <translation>将集群绘制为 SVG 文件</translation>
     </message>
@@ -3902,36 +3878,12 @@
         <translation>DataNode</translation>
     </message>
     <message>
-        <source>Use MySQL Connector/J 5.1.49, which also supports MariaDB</source>
-        <translation>请使用 MySQL Connector/J 5.1.49，它也支持 MariaDB</translation>
-    </message>
-    <message>
         <source>MariaDB Connector/J requires URL parameters</source>
         <translation>MariaDB Connector/J 需要 URL 参数</translation>
     </message>
     <message>
-        <source>Add %1 to the JDBC URL, or use MySQL Connector/J 5.1.49</source>
-        <translation>请在 JDBC URL 中添加 %1，或使用 MySQL Connector/J 5.1.49</translation>
-    </message>
-    <message>
-        <source>MariaDB Connector/J works</source>
-        <translation>MariaDB Connector/J 可用</translation>
-    </message>
-    <message>
         <source>Use Connector/J %1 or newer</source>
         <translation>请使用 Connector/J %1 或更高版本</translation>
-    </message>
-    <message>
-        <source>Add useSSL=false to the JDBC URL, or use Connector/J %1 or newer</source>
-        <translation>请在 JDBC URL 中添加 useSSL=false，或使用 Connector/J %1 或更高版本</translation>
-    </message>
-    <message>
-        <source>Not every Connector/J can connect to %1</source>
-        <translation>并非所有 Connector/J 都能连接到 %1</translation>
-    </message>
-    <message>
-        <source>%1 supports no TLS version that Java accepts since 8u291</source>
-        <translation>%1 不支持 Java 自 8u291 起接受的任何 TLS 版本</translation>
     </message>
     <message>
         <source>The driver rejects %1 without encryption until another client has signed in</source>
@@ -3940,14 +3892,6 @@
     <message>
         <source>Add allowPublicKeyRetrieval=true to the JDBC URL</source>
         <translation>请在 JDBC URL 中添加 allowPublicKeyRetrieval=true</translation>
-    </message>
-    <message>
-        <source>Connector/J 5.1 encrypts the connection only if the JDBC URL requires it</source>
-        <translation>Connector/J 5.1 仅在 JDBC URL 要求时才加密连接</translation>
-    </message>
-    <message>
-        <source>Use Connector/J 5.1.49, and replace useSSL=false in the JDBC URL with useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</source>
-        <translation>请使用 Connector/J 5.1.49，并将 JDBC URL 中的 useSSL=false 替换为 useSSL=true&amp;verifyServerCertificate=false&amp;enabledTLSProtocols=TLSv1.2</translation>
     </message>
     <message>
         <source>%1 is %2: its tables would fail with error %3</source>
@@ -3976,10 +3920,6 @@
     <message>
         <source>, or create the missing folder: svn mkdir --parents %1</source>
         <translation>，或创建缺少的目录：svn mkdir --parents %1</translation>
-    </message>
-    <message>
-        <source>The nodes accept it, but this test does not. Add its issuer to the trusted certificates of this computer to test the rest</source>
-        <translation>节点会接受该证书，但本测试不接受。若要测试其余项目，请将其颁发者添加到本机的受信任证书中</translation>
     </message>
     <message>
         <source>%1 is too old: 1.7 or newer is required</source>
@@ -4398,20 +4338,8 @@
         <translation>未测试用户和数据库</translation>
     </message>
     <message>
-        <source>Install Java on this computer, and choose the JDBC driver in the plan</source>
-        <translation>请在本机安装 Java，并在方案中选择 JDBC 驱动</translation>
-    </message>
-    <message>
-        <source>Install a JDK, and build DAS Setup again. This build lacks the program that runs JDBC drivers</source>
-        <translation>请安装 JDK，然后重新构建 DAS Setup。此构建缺少运行 JDBC 驱动的程序</translation>
-    </message>
-    <message>
         <source>%1 accepts connections</source>
         <translation>%1 接受连接</translation>
-    </message>
-    <message>
-        <source>%1 needs a newer Java than this computer has</source>
-        <translation>%1 需要比本机更高版本的 Java</translation>
     </message>
     <message>
         <source>Choose a driver for the Java version of the nodes</source>
@@ -4420,10 +4348,6 @@
     <message>
         <source>%1 cannot connect to %2 as %3: %4</source>
         <translation>%1 无法以 %3 身份连接到 %2：%4</translation>
-    </message>
-    <message>
-        <source>The servers will use the same driver, URL and user: %1</source>
-        <translation>服务器将使用相同的驱动、URL 和用户：%1</translation>
     </message>
     <message>
         <source>%1 cannot connect to %2 within %3</source>
@@ -4494,24 +4418,8 @@
         <translation>请在节点上使用 PostgreSQL JDBC 42.2.29 和 Java 8。若使用 Java 7，请执行 SET password_encryption = &apos;md5&apos;，重新设置该用户的密码，并在 pg_hba.conf 中使用 md5</translation>
     </message>
     <message>
-        <source>All drivers can sign in</source>
-        <translation>所有驱动均可登录</translation>
-    </message>
-    <message>
-        <source>The user has a SCRAM password, which not every driver supports</source>
-        <translation>该用户使用 SCRAM 密码，并非所有驱动都支持</translation>
-    </message>
-    <message>
         <source>%1 does not support SCRAM passwords, which the user has</source>
         <translation>%1 不支持该用户所用的 SCRAM 密码</translation>
-    </message>
-    <message>
-        <source>%1 supports the user&apos;s SCRAM password</source>
-        <translation>%1 支持该用户的 SCRAM 密码</translation>
-    </message>
-    <message>
-        <source>It requires Java 8 on the nodes</source>
-        <translation>它要求节点上有 Java 8</translation>
     </message>
     <message>
         <source>The role %1 cannot sign in</source>
@@ -5616,10 +5524,6 @@
     <message>
         <source>The password of %1 stays in %2; set a new one there</source>
         <translation>%1 的密码仍保留在 %2 中；请在该处设置新密码</translation>
-    </message>
-    <message>
-        <source>%1 still contains the old address %2; change it there if it means this node</source>
-        <translation>%1 仍包含旧地址 %2；如果它指的是此节点，请在该处更改</translation>
     </message>
     <message>
         <source>The keystore %1 is not copied; copy it from %2</source>
@@ -8146,10 +8050,6 @@
         <translation>已使用 %1 加密；本机已验证证书</translation>
     </message>
     <message>
-        <source>The nodes must trust the certificate too, which was not tested</source>
-        <translation>节点也必须信任该证书，这一点未经测试</translation>
-    </message>
-    <message>
         <source>%2 now presents another certificate than the verified one. The password of %1 was not sent</source>
         <translation>%2 现在出示的证书与已验证的证书不同。%1 的密码未发送</translation>
     </message>
@@ -8396,10 +8296,6 @@
         <translation>是符号链接；请使用不含链接的产品包，或自行在节点上解压</translation>
     </message>
     <message>
-        <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, Java or network. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
-        <translation>先检查所有节点，显示将要更改的内容，并在停止运行中的服务器之前询问。通过 SSH 部署时，会创建缺少的数据库和表；运行中的服务器若文件有更改，则逐个重启。已部署的节点会保留其密码，除非 --secrets 或环境变量提供了新密码。使用 --local 时，不需要 root、Java 或网络。按 Ctrl-C 会在当前步骤完成后停止；再次运行同一命令即可从该处继续。退出码 1：有节点失败，或集群在此之后未正常工作。</translation>
-    </message>
-    <message>
         <source>Compared with the nodes.</source>
         <translation>已与节点比较。</translation>
     </message>
@@ -8474,10 +8370,6 @@
     <message>
         <source>Restart the node with DAS Setup, which starts it through the unit</source>
         <translation>请用 DAS Setup 重启该节点，它会通过该单元启动节点</translation>
-    </message>
-    <message>
-        <source>No node has a key of its own. To create one, run `das-setup keys` without --from-nodes</source>
-        <translation>没有节点拥有自己的密钥。要创建密钥，请运行不带 --from-nodes 的 `das-setup keys`</translation>
     </message>
     <message>
         <source>%1 and %2 have different keys, so it is unknown which one the cluster should have. Copy the right keystore by hand</source>
@@ -9482,10 +9374,6 @@
         <translation>请将 ENTER-THE-PASSWORD 替换为集群用户 admin 的密码，或输入集群中已有的其他用户。</translation>
     </message>
     <message>
-        <source>The node has a new host name</source>
-        <translation>节点有新的主机名</translation>
-    </message>
-    <message>
         <source>While a receiver starts, the events that reach it can be lost without an error, including all that the publishers have queued.</source>
         <translation>接收器启动期间，到达的事件可能丢失且不报错，包括发布者队列中的所有事件。</translation>
     </message>
@@ -10338,10 +10226,6 @@
         <translation>已从 %1 中删除产品包</translation>
     </message>
     <message>
-        <source>To start a node with its roles, run this in its folder on its host: %1</source>
-        <translation>要按角色启动节点，请在其主机上的文件夹中运行：%1</translation>
-    </message>
-    <message>
         <source>The folders that this deployment created are deleted, or renamed if they contain more than the product pack.</source>
         <translation>此次部署创建的目录将被删除；若其中不止有产品包，则改为重命名。</translation>
     </message>
@@ -10436,10 +10320,6 @@
     <message>
         <source>Start together when the nodes above are running.</source>
         <translation>在上方的节点运行后一起启动。</translation>
-    </message>
-    <message>
-        <source>Administrators of the existing nodes</source>
-        <translation>现有节点的管理员</translation>
     </message>
     <message>
         <source>Administrator of %1</source>
@@ -11176,20 +11056,8 @@
         <translation>请重启分析器。如果错误再次出现，请阅读执行器的日志</translation>
     </message>
     <message>
-        <source>This has no effect with %1</source>
-        <translation>与 %1 一起使用时无效</translation>
-    </message>
-    <message>
-        <source>This has no effect without %1</source>
-        <translation>没有 %1 时无效</translation>
-    </message>
-    <message>
         <source>Correct these errors in %1, and repeat the command.</source>
         <translation>请更正 %1 中的这些错误，然后重新运行命令。</translation>
-    </message>
-    <message>
-        <source>This has no effect, because SSH is not used</source>
-        <translation>由于未使用 SSH，此项无效</translation>
     </message>
     <message>
         <source>Unknown ID %1. `das-setup explain` lists all IDs.</source>
@@ -11318,10 +11186,6 @@
     <message>
         <source>Install tzdata-legacy on the database server, or give this host a time zone with a current name</source>
         <translation>请在数据库服务器上安装 tzdata-legacy，或为此主机设置使用现行名称的时区</translation>
-    </message>
-    <message>
-        <source>Check the password, that the user may sign in from this host, and that the driver suits its Java</source>
-        <translation>请检查密码、该用户是否可以从此主机登录，以及驱动是否适合其 Java</translation>
     </message>
     <message>
         <source>Before it has tables: ALTER DATABASE %1 CHARACTER SET %2</source>
@@ -11768,30 +11632,6 @@
         <translation>因 Spark 丢失其应用而已重启</translation>
     </message>
     <message>
-        <source>The plan&apos;s JDBC driver replaces one that is newer, or whose version cannot be compared with it. An older driver may be unable to connect. To keep the driver of the nodes, remove the jar from the plan.</source>
-        <translation>方案的 JDBC 驱动会替换一个较新的或版本无法与之比较的驱动。较旧的驱动可能无法连接。要保留节点的驱动，请从方案中移除该 jar。</translation>
-    </message>
-    <message>
-        <source>Replace the driver with one that may be older?</source>
-        <translation>要将驱动替换为可能较旧的版本吗？</translation>
-    </message>
-    <message>
-        <source>Replace the driver with one that may be older</source>
-        <translation>将驱动替换为可能较旧的版本</translation>
-    </message>
-    <message>
-        <source>The plan&apos;s JDBC driver replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the driver, remove the jar from the plan.</source>
-        <translation>方案的 JDBC 驱动会替换该目录中所有 Enterprise Integrator 服务器共用的驱动。如果其他服务器也使用它，请一并重启。要保留该驱动，请从方案中移除该 jar。</translation>
-    </message>
-    <message>
-        <source>Replace the driver for the other servers too?</source>
-        <translation>要同时替换其他服务器的驱动吗？</translation>
-    </message>
-    <message>
-        <source>Replace the driver for the other servers too</source>
-        <translation>同时替换其他服务器的驱动</translation>
-    </message>
-    <message>
         <source>restarts, because it is shutting down</source>
         <translation>因正在关闭而将重启</translation>
     </message>
@@ -11820,14 +11660,6 @@
         <translation>请在方案中选择一个 jar。部署时会移除其余的</translation>
     </message>
     <message>
-        <source>A node has no driver yet, or its jars are not on this computer</source>
-        <translation>某个节点还没有驱动，或其 jar 不在本机上</translation>
-    </message>
-    <message>
-        <source>Change and restart one node at a time. For another time zone or cluster domain, stop all nodes first.</source>
-        <translation>请逐个更改并重启节点。如要更换时区或集群域，请先停止所有节点。</translation>
-    </message>
-    <message>
         <source>Remove %1 from %2 in %3. That option would keep Spark&apos;s executors from using the time zone %4</source>
         <translation>请从 %3 的 %2 中移除 %1。该选项会使 Spark 的 Executor 无法使用时区 %4</translation>
     </message>
@@ -11850,10 +11682,6 @@
     <message>
         <source>The time zone is %1 on the servers, but %2 in the plan</source>
         <translation>服务器上的时区是 %1，而方案中是 %2</translation>
-    </message>
-    <message>
-        <source>The time zone has changed, so first stop the servers of all nodes: %1</source>
-        <translation>时区已更改，因此请先停止所有节点的服务器：%1</translation>
     </message>
     <message numerus="yes">
         <source>Events older than %n days will be deleted every day.</source>
@@ -12008,10 +11836,6 @@
         <translation>请先停止所有节点，再启动其中任何一个，因为使用旧文件和新文件的服务器不得同时运行</translation>
     </message>
     <message>
-        <source>Restart one node at a time</source>
-        <translation>请逐个重启节点</translation>
-    </message>
-    <message>
         <source>%1, from bundles</source>
         <translation>%1，来自节点包</translation>
     </message>
@@ -12022,10 +11846,6 @@
     <message>
         <source>An interrupted change of its files was finished first</source>
         <translation>已先完成对其文件的一次被中断的更改</translation>
-    </message>
-    <message>
-        <source>To restart a running node, follow the first steps of its START-HERE.txt.</source>
-        <translation>要重启正在运行的节点，请按其 START-HERE.txt 的前几个步骤操作。</translation>
     </message>
     <message>
         <source>Only the interrupted change was finished</source>
@@ -12274,16 +12094,8 @@
         <translation>请先将每个目录复制到其主机，路径为 %1。</translation>
     </message>
     <message>
-        <source>Stops the server for good, because the plan no longer has it.</source>
-        <translation>永久停止该服务器，因为它已不在方案中。</translation>
-    </message>
-    <message>
         <source>Its earlier bundle is missing or damaged, so all its files count as changed</source>
         <translation>其先前的节点包缺失或已损坏，因此其所有文件均视为已更改</translation>
-    </message>
-    <message>
-        <source>These bundles have another database or Subversion password than the folders of: %1.</source>
-        <translation>这些节点包的数据库或 Subversion 密码与以下节点目录中的不同：%1。</translation>
     </message>
     <message>
         <source>Testing the services</source>
@@ -12300,10 +12112,6 @@
     <message>
         <source>No configuration file was changed.</source>
         <translation>未更改任何配置文件。</translation>
-    </message>
-    <message>
-        <source>To prepare the host of a new node and start it, follow &quot;%1&quot; in its START-HERE.txt.</source>
-        <translation>要准备新节点的主机并启动节点，请按其 START-HERE.txt 中的“%1”操作。</translation>
     </message>
     <message>
         <source>Only Java and the installation folders were checked</source>
@@ -12422,10 +12230,6 @@
     <message>
         <source>or deploys over SSH</source>
         <translation>或通过 SSH 部署</translation>
-    </message>
-    <message>
-        <source>Add these jars to the plan, and repeat this command. For bundles, --fetch-jars downloads them. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
-        <translation>请将这些 jar 添加到计划中并重复本命令。对于节点包，--fetch-jars 会下载它们。否则，每个节点的管理员必须按 START-HERE.txt 的说明添加它们。</translation>
     </message>
     <message>
         <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
@@ -12644,10 +12448,6 @@
         <translation>请将所有 HBase 和 ZooKeeper 主机的名称添加到 DNS 或 hosts 文件。“节点”页面的“检查主机”或 `das-setup deploy --check` 会从每个节点测试连接</translation>
     </message>
     <message>
-        <source>Check address, port and firewall. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
-        <translation>请检查地址、端口和防火墙。“节点”页面的“检查主机”或 `das-setup deploy --check` 会从每个节点测试连接</translation>
-    </message>
-    <message>
         <source>Check that all indexers run, then index those events again: click Index again on the Cluster page, or run `das-setup reindex`</source>
         <translation>请确认所有索引器都在运行，然后重新索引这些事件：在“集群”页面点击“重新索引”，或运行 `das-setup reindex`</translation>
     </message>
@@ -12730,6 +12530,522 @@
     <message>
         <source>a backup of its edited files stays in das-setup-backup, and can contain passwords and the key</source>
         <translation>其已编辑文件的备份保留在 das-setup-backup 中，可能包含密码和密钥</translation>
+    </message>
+    <message>
+        <source>%1 can only be used with %2</source>
+        <translation>%1 只能与 %2 一起使用</translation>
+    </message>
+    <message>
+        <source>Remove %1, because SSH is not used</source>
+        <translation>未使用 SSH，请去掉 %1</translation>
+    </message>
+    <message>
+        <source>Prints the SQL that creates the databases and their user, or creates the databases</source>
+        <translation>输出用于创建数据库及其用户的 SQL，或直接创建数据库</translation>
+    </message>
+    <message>
+        <source>It checks all nodes first, shows what will change, and asks before it stops a running server. Over SSH, missing databases and tables are created, and running servers restart one after another if their files changed. Deployed nodes keep their passwords, unless --secrets or the environment has new ones. With --local, it needs no root, and Java and a network only for --fetch-jars. Ctrl-C stops after the current step; the same command resumes from there. Exit code 1: a node failed, or the cluster is not working afterwards.</source>
+        <translation>此命令先检查所有节点，显示将要更改的内容，并在停止运行中的服务器之前询问。通过 SSH 部署时，会创建缺少的数据库和表，文件有更改的运行中服务器会逐台重启。已部署的节点保留其密码，除非 --secrets 或环境中提供了新密码。使用 --local 时无需 root，且仅 --fetch-jars 需要 Java 和网络。按 Ctrl-C 会在当前步骤完成后停止；再次运行同一命令即可从该处继续。退出码 1：有节点失败，或集群随后无法正常工作。</translation>
+    </message>
+    <message>
+        <source>Repeat this command with --fetch-jars, or after you have added these jars to the plan. Otherwise, each node&apos;s administrator must add them, as START-HERE.txt describes.</source>
+        <translation>请加上 --fetch-jars 重新运行此命令，或将这些 jar 添加到方案后再运行。否则，每个节点的管理员必须按 START-HERE.txt 的说明添加它们。</translation>
+    </message>
+    <message>
+        <source>What changes</source>
+        <translation>更改内容</translation>
+    </message>
+    <message>
+        <source>Choose a value for %1, and pass it for each node with --secrets FILE or %2. With --node, none is generated, because all nodes need the same one</source>
+        <translation>请为 %1 选择一个值，并通过 --secrets FILE 或 %2 为每个节点传入。使用 --node 时不会生成该值，因为所有节点需要相同的值</translation>
+    </message>
+    <message>
+        <source>Enter them as urlOptions of the connection in the plan</source>
+        <translation>请在方案中将它们填为该连接的 urlOptions</translation>
+    </message>
+    <message>
+        <source>Enter them as driverJar and urlOptions of the connection in the plan, and %1 as driverClass. Then run `das-setup test --fetch-jars`</source>
+        <translation>请在方案中将它们填为该连接的 driverJar 和 urlOptions，并将 %1 填为 driverClass。然后运行 `das-setup test --fetch-jars`</translation>
+    </message>
+    <message>
+        <source>The user and the password were not tested</source>
+        <translation>未测试用户和密码</translation>
+    </message>
+    <message>
+        <source>Compression codec of Spark</source>
+        <translation>Spark 压缩编解码器</translation>
+    </message>
+    <message>
+        <source>%1 is a presenter in HA mode</source>
+        <translation>%1 是 HA 模式下的 Presenter</translation>
+    </message>
+    <message>
+        <source>It never processes events, so it cannot take over from a worker. It stays a presenter, unless you change its roles.</source>
+        <translation>它从不处理事件，因此无法接替 Worker。除非您更改其角色，否则它仍是 Presenter。</translation>
+    </message>
+    <message>
+        <source>Send no events to it</source>
+        <translation>请勿向其发送事件</translation>
+    </message>
+    <message>
+        <source>the compression codec of Spark</source>
+        <translation>Spark 压缩编解码器</translation>
+    </message>
+    <message>
+        <source>has no configuration file of %1 in its place. Put the files below %2, in the same folders as on the server</source>
+        <translation>在应有位置没有 %1 的配置文件。请将文件放在 %2 下，文件夹结构与服务器上相同</translation>
+    </message>
+    <message>
+        <source>No node has a key of its own in the JKS format. Copy a keystore of another format by hand. To create a key, run `das-setup keys` without --from-nodes</source>
+        <translation>没有节点拥有 JKS 格式的专用密钥。其他格式的密钥库请手动复制。要创建密钥，请运行 `das-setup keys`，不带 --from-nodes</translation>
+    </message>
+    <message>
+        <source>%1 still contains the old address %2 (lines: %3); change it there if it means this node</source>
+        <translation>%1 仍包含旧地址 %2（行：%3）；如果它指的是此节点，请在该处更改</translation>
+    </message>
+    <message>
+        <source>%1 is copied from %2, and still contains %3 (lines: %4); change it there if it means this node</source>
+        <translation>%1 复制自 %2，且仍包含 %3（行：%4）；如果它指的是此节点，请在该处更改</translation>
+    </message>
+    <message>
+        <source>%1 could not start, because %2 has the line ends of Windows. Convert the file with dos2unix, or copy it from the original pack</source>
+        <translation>%1 无法启动，因为 %2 使用 Windows 换行符。请用 dos2unix 转换该文件，或从原始产品包中复制</translation>
+    </message>
+    <message>
+        <source>The certificate of the nodes changes.</source>
+        <translation>节点的证书将更改。</translation>
+    </message>
+    <message>
+        <source>New jar: %1</source>
+        <translation>新增 jar：%1</translation>
+    </message>
+    <message>
+        <source>Removed jar: %1</source>
+        <translation>移除的 jar：%1</translation>
+    </message>
+    <message>
+        <source>Changed files: %1</source>
+        <translation>更改的文件：%1</translation>
+    </message>
+    <message>
+        <source>Adapts the rules to the new list of ports.</source>
+        <translation>按新的端口列表调整规则。</translation>
+    </message>
+    <message>
+        <source>Follow START-HERE.txt as soon as the other nodes start or run.</source>
+        <translation>其他节点开始启动或已在运行时，即按 START-HERE.txt 操作。</translation>
+    </message>
+    <message>
+        <source>Lets %1 start first, as START-HERE.txt describes.</source>
+        <translation>按 START-HERE.txt 的说明，让 %1 先启动。</translation>
+    </message>
+    <message>
+        <source>Trust the new certificate before any node restarts, and keep the present one. Otherwise the publishers send nothing.</source>
+        <translation>请在任何节点重启之前信任新证书，并保留现有证书。否则发布端不会发送任何内容。</translation>
+    </message>
+    <message>
+        <source>Install each zip on its node</source>
+        <translation>在各节点上安装对应的 zip</translation>
+    </message>
+    <message>
+        <source>Its UPDATE.txt has the commands. This change needs no restart.</source>
+        <translation>命令见其中的 UPDATE.txt。此更改无需重启。</translation>
+    </message>
+    <message>
+        <source>The servers keep running. Its UPDATE.txt has the commands for this step and for the restart.</source>
+        <translation>服务器继续运行。此步骤和重启所需的命令见各 zip 中的 UPDATE.txt。</translation>
+    </message>
+    <message>
+        <source>Its UPDATE.txt has the commands for the restart.</source>
+        <translation>重启命令见其中的 UPDATE.txt。</translation>
+    </message>
+    <message>
+        <source>Read the instructions in each changed folder</source>
+        <translation>阅读每个已更改文件夹中的说明</translation>
+    </message>
+    <message>
+        <source>Close the event ports of all receivers</source>
+        <translation>关闭所有接收器的事件端口</translation>
+    </message>
+    <message>
+        <source>Otherwise events are lost while the servers start.</source>
+        <translation>否则服务器启动期间会丢失事件。</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>重启 %1</translation>
+    </message>
+    <message>
+        <source>The other nodes keep running.</source>
+        <translation>其他节点继续运行。</translation>
+    </message>
+    <message>
+        <source>Stop all nodes</source>
+        <translation>停止所有节点</translation>
+    </message>
+    <message>
+        <source>The cluster pauses for some minutes. It loses the counts of the last minute, the state of execution plans, and the events that exceed a publisher&apos;s queue.</source>
+        <translation>集群将暂停几分钟，并丢失最后一分钟的计数、执行计划的状态以及超出发布端队列容量的事件。</translation>
+    </message>
+    <message>
+        <source>Nodes in two time zones would spoil the daily sums.</source>
+        <translation>节点分处两个时区会导致每日汇总出错。</translation>
+    </message>
+    <message>
+        <source>Start all nodes</source>
+        <translation>启动所有节点</translation>
+    </message>
+    <message>
+        <source>Wait until the start has ended.</source>
+        <translation>请等待启动完成。</translation>
+    </message>
+    <message>
+        <source>%1 starts first. No node waits for the end of another one&apos;s start.</source>
+        <translation>%1 最先启动。各节点均不等待其他节点启动完成。</translation>
+    </message>
+    <message>
+        <source>Open the event ports</source>
+        <translation>开放事件端口</translation>
+    </message>
+    <message>
+        <source>Wait until all nodes have started.</source>
+        <translation>请等待所有节点启动完成。</translation>
+    </message>
+    <message>
+        <source>Wait until all nodes have started. Open those of %1 first, and the others a minute later.</source>
+        <translation>请等待所有节点启动完成。先开放 %1 的端口，一分钟后再开放其余端口。</translation>
+    </message>
+    <message>
+        <source>Check the nodes</source>
+        <translation>检查节点</translation>
+    </message>
+    <message>
+        <source>Each administrator sends you the status of the node.</source>
+        <translation>每位管理员将节点的状态发送给您。</translation>
+    </message>
+    <message>
+        <source>What to do</source>
+        <translation>需执行的操作</translation>
+    </message>
+    <message>
+        <source>Earlier changes have steps of their own, which the runbook lists. Make sure that they were done.</source>
+        <translation>较早的更改有各自的步骤，已列在操作手册中。请确保这些步骤已完成。</translation>
+    </message>
+    <message>
+        <source>Stops the server for good, because the plan no longer has it. The last section of its UPDATE.txt has the commands.</source>
+        <translation>永久停止该服务器，因为方案中已不再包含它。命令见其 UPDATE.txt 的最后一节。</translation>
+    </message>
+    <message>
+        <source>Passes its shards to the other indexers, or searches can miss events. Then clears its passwords and its key.</source>
+        <translation>将其分片移交给其他索引器，否则搜索可能遗漏事件。然后清除其密码和密钥。</translation>
+    </message>
+    <message>
+        <source>Clears its passwords and its key.</source>
+        <translation>清除其密码和密钥。</translation>
+    </message>
+    <message>
+        <source>The password is right, and the databases exist.</source>
+        <translation>密码正确，且数据库已存在。</translation>
+    </message>
+    <message>
+        <source>The nodes&apos; driver was not run.</source>
+        <translation>未运行节点的驱动。</translation>
+    </message>
+    <message>
+        <source>These bundles have another database or Subversion password than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept service-password. Otherwise, create the bundles again with the current password.</source>
+        <translation>这些节点包中的数据库或 Subversion 密码与以下节点的文件或较早节点包中的不同：%1。如果这是有意的，请通知其管理员使用 --accept service-password 安装。否则，请用当前密码重新创建节点包。</translation>
+    </message>
+    <message>
+        <source>The nodes get another key. All publishers must trust its certificate before any node restarts, or they send no events. Passwords that the servers have encrypted with the present key must be entered again. The page &quot;The cluster&apos;s key pair&quot; of the guide has the steps.</source>
+        <translation>节点将改用另一个密钥。所有发布端必须在任何节点重启之前信任其证书，否则不会发送事件。服务器用现有密钥加密的密码必须重新输入。步骤见指南的“The cluster&apos;s key pair”页面。</translation>
+    </message>
+    <message>
+        <source>The servers return to their earlier databases, and no longer show what they have stored since. DAS Setup copies no data.</source>
+        <translation>服务器将恢复使用先前的数据库，不再显示此后存储的内容。DAS Setup 不会复制数据。</translation>
+    </message>
+    <message>
+        <source>The earlier registry mounts delete the dashboards and settings in the local registries.</source>
+        <translation>先前的注册表挂载会删除本地注册表中的仪表板和设置。</translation>
+    </message>
+    <message>
+        <source>The Subversion URL changes, but a server keeps the URL of its working copy until you run &quot;svn relocate&quot; there.</source>
+        <translation>Subversion URL 将更改，但服务器会保留其工作副本的 URL，直到您在该处运行“svn relocate”。</translation>
+    </message>
+    <message>
+        <source>Delete older events from now on?</source>
+        <translation>要从现在起删除较早的事件吗？</translation>
+    </message>
+    <message>
+        <source>Change the administrator&apos;s password?</source>
+        <translation>要更改管理员密码吗？</translation>
+    </message>
+    <message>
+        <source>Change the password of a database or of Subversion?</source>
+        <translation>要更改数据库或 Subversion 的密码吗？</translation>
+    </message>
+    <message>
+        <source>Change the JDBC driver or the SVN client libraries?</source>
+        <translation>要更改 JDBC 驱动或 SVN 客户端库吗？</translation>
+    </message>
+    <message>
+        <source>Change the Subversion URL?</source>
+        <translation>要更改 Subversion URL 吗？</translation>
+    </message>
+    <message>
+        <source>Compared with the folders that were written on %1.</source>
+        <translation>与 %1 写入的文件夹相比较。</translation>
+    </message>
+    <message>
+        <source>Nothing differs from the folders that were written on %1.</source>
+        <translation>与 %1 写入的文件夹没有差异。</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s JDBC driver or SVN client library replaces one that is newer, or whose version cannot be compared with it. An older jar may be unable to connect. To keep the jar of the nodes, remove the other from the plan.</source>
+        <translation>方案中的 JDBC 驱动或 SVN 客户端库将替换一个更新的或无法与之比较版本的 jar。较旧的 jar 可能无法连接。要保留节点上的 jar，请从方案中移除另一个。</translation>
+    </message>
+    <message>
+        <source>Replace the jar with one that may be older?</source>
+        <translation>要用可能较旧的 jar 替换该 jar 吗？</translation>
+    </message>
+    <message>
+        <source>Replace the jar with one that may be older</source>
+        <translation>用可能较旧的 jar 替换该 jar</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s JDBC driver or SVN client library replaces one that all servers of Enterprise Integrator in that folder share. Restart the others too, if they use it. To keep the jar, remove the other from the plan.</source>
+        <translation>方案中的 JDBC 驱动或 SVN 客户端库将替换该文件夹中所有 Enterprise Integrator 服务器共用的 jar。如果其他服务器使用它，请一并重启。要保留该 jar，请从方案中移除另一个。</translation>
+    </message>
+    <message>
+        <source>Replace the jar for the other servers too?</source>
+        <translation>要同时为其他服务器替换该 jar 吗？</translation>
+    </message>
+    <message>
+        <source>Replace the jar for the other servers too</source>
+        <translation>同时为其他服务器替换该 jar</translation>
+    </message>
+    <message>
+        <source>%1 is not on this computer yet</source>
+        <translation>本机上还没有 %1</translation>
+    </message>
+    <message>
+        <source>%1 ignores the URL parameter sslMode</source>
+        <translation>%1 会忽略 URL 参数 sslMode</translation>
+    </message>
+    <message>
+        <source>The nodes would not encrypt or verify as the parameter demands.</source>
+        <translation>节点不会按该参数的要求加密或验证连接。</translation>
+    </message>
+    <message>
+        <source>Use %1 with %2</source>
+        <translation>使用 %1 并设置 %2</translation>
+    </message>
+    <message>
+        <source>The private key may be one that WSO2 has published</source>
+        <translation>该私钥可能是 WSO2 已公开的私钥</translation>
+    </message>
+    <message>
+        <source>Its certificate has WSO2&apos;s subject, but the key is none of the known default keys. DAS Setup protects it as your own.</source>
+        <translation>其证书的主体是 WSO2，但该密钥不属于任何已知的默认密钥。DAS Setup 会将其作为您自己的密钥加以保护。</translation>
+    </message>
+    <message>
+        <source>If you have not created this key yourself, give the cluster a new key pair</source>
+        <translation>如果此密钥不是您自己创建的，请为集群配置新的密钥对</translation>
+    </message>
+    <message>
+        <source>%1 has the line ends of Windows in %2</source>
+        <translation>%1 中的 %2 使用 Windows 换行符</translation>
+    </message>
+    <message>
+        <source>The shell cannot run that script, so the server does not start.</source>
+        <translation>shell 无法运行该脚本，因此服务器无法启动。</translation>
+    </message>
+    <message>
+        <source>Convert the file with dos2unix, or copy it from the original pack</source>
+        <translation>请用 dos2unix 转换该文件，或从原始产品包中复制</translation>
+    </message>
+    <message>
+        <source>Spark has no codec &quot;%1&quot;</source>
+        <translation>Spark 没有编解码器“%1”</translation>
+    </message>
+    <message>
+        <source>Spark would fail to start.</source>
+        <translation>Spark 将无法启动。</translation>
+    </message>
+    <message>
+        <source>To restart a running node, follow its UPDATE.txt.</source>
+        <translation>要重启运行中的节点，请按其 UPDATE.txt 操作。</translation>
+    </message>
+    <message>
+        <source>To prepare the host of a new node and start it, follow its START-HERE.txt.</source>
+        <translation>要准备新节点的主机并启动该节点，请按其 START-HERE.txt 操作。</translation>
+    </message>
+    <message>
+        <source>Encrypt the connection</source>
+        <translation>加密连接</translation>
+    </message>
+    <message>
+        <source>Check the user and the password</source>
+        <translation>请检查用户和密码</translation>
+    </message>
+    <message>
+        <source>The driver has signed in</source>
+        <translation>驱动已登录</translation>
+    </message>
+    <message>
+        <source>Requires the driver</source>
+        <translation>需要驱动</translation>
+    </message>
+    <message>
+        <source>The nodes must trust the certificate too. Only the check of the driver tests that</source>
+        <translation>节点也必须信任该证书。只有驱动检查会测试这一点</translation>
+    </message>
+    <message>
+        <source>Not all region servers were tested, because the time was up</source>
+        <translation>由于时间已到，部分 RegionServer 未测试</translation>
+    </message>
+    <message>
+        <source>Allow more time for the test</source>
+        <translation>请为测试留出更多时间</translation>
+    </message>
+    <message>
+        <source>The driver was not run: %1</source>
+        <translation>未运行驱动：%1</translation>
+    </message>
+    <message>
+        <source>this computer has no trusted copy of its jar</source>
+        <translation>本机上没有允许运行的该驱动 jar</translation>
+    </message>
+    <message>
+        <source>Click Download or choose the nodes&apos; jar on the Databases page, or run `das-setup test --fetch-jars`</source>
+        <translation>请在“数据库”页面点击“下载”或选择节点的 jar，或运行 `das-setup test --fetch-jars`</translation>
+    </message>
+    <message>
+        <source>this build lacks the program for that</source>
+        <translation>此构建缺少所需的程序</translation>
+    </message>
+    <message>
+        <source>Install a JDK, and build DAS Setup again</source>
+        <translation>请安装 JDK，然后重新构建 DAS Setup</translation>
+    </message>
+    <message>
+        <source>this computer has no Java</source>
+        <translation>本机上没有 Java</translation>
+    </message>
+    <message>
+        <source>Install Java 8 or later, and test again</source>
+        <translation>请安装 Java 8 或更高版本，然后重新测试</translation>
+    </message>
+    <message>
+        <source>%1 needs a newer Java than the nodes have</source>
+        <translation>%1 需要比节点上更新的 Java 版本</translation>
+    </message>
+    <message>
+        <source>Import the certificate of the server&apos;s authority (CA) into client-truststore.jks of the product pack or of each node</source>
+        <translation>请将服务器的证书颁发机构（CA）的证书导入产品包或每个节点的 client-truststore.jks</translation>
+    </message>
+    <message>
+        <source>no database exists yet</source>
+        <translation>尚不存在任何数据库</translation>
+    </message>
+    <message>
+        <source>Create the databases, and test again</source>
+        <translation>请创建数据库，然后重新测试</translation>
+    </message>
+    <message>
+        <source>it needs certificates or host names that only the nodes have</source>
+        <translation>它需要只有节点才有的证书或主机名</translation>
+    </message>
+    <message>
+        <source>After the first start, look for errors of the database in a node&apos;s log</source>
+        <translation>首次启动后，请在节点的日志中查找数据库错误</translation>
+    </message>
+    <message>
+        <source>Check the password, and that the user may sign in from this host</source>
+        <translation>请检查密码，并确认允许该用户从此主机登录</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page, or run `das-setup test`. Also check the privileges of the user from this host</source>
+        <translation>请在“数据库”页面测试连接，或运行 `das-setup test`。另请检查该用户从此主机连接时的权限</translation>
+    </message>
+    <message>
+        <source>%1 rejects some time zones of the database host, such as daylight saving time</source>
+        <translation>%1 不接受数据库主机的某些时区，例如夏令时时区</translation>
+    </message>
+    <message>
+        <source>Use Connector/J 8.0.23 or newer, or add that host&apos;s time zone to the JDBC URL, as in serverTimezone=Europe/Berlin</source>
+        <translation>请使用 Connector/J 8.0.23 或更高版本，或将该主机的时区添加到 JDBC URL，例如 serverTimezone=Europe/Berlin</translation>
+    </message>
+    <message>
+        <source>%1 does not report the database as MySQL, so analytics will not recognize it</source>
+        <translation>%1 不会将数据库报告为 MySQL，因此分析组件将无法识别它</translation>
+    </message>
+    <message>
+        <source>Add useMysqlMetadata=true to the JDBC URL, or use MySQL Connector/J</source>
+        <translation>请在 JDBC URL 中添加 useMysqlMetadata=true，或使用 MySQL Connector/J</translation>
+    </message>
+    <message>
+        <source>The driver encrypts the connection only if the JDBC URL requires it</source>
+        <translation>仅当 JDBC URL 要求时，驱动才会加密连接</translation>
+    </message>
+    <message>
+        <source>The driver does not encrypt a connection, although the URL parameters ask for that</source>
+        <translation>尽管 URL 参数要求加密，驱动仍未加密连接</translation>
+    </message>
+    <message>
+        <source>Test the connection on the Databases page, or run `das-setup test`. The test offers a driver and URL parameters that work</source>
+        <translation>请在“数据库”页面测试连接，或运行 `das-setup test`。测试会给出可用的驱动和 URL 参数</translation>
+    </message>
+    <message>
+        <source>Turn on TLS on the server, or remove these parameters from the JDBC URL</source>
+        <translation>请在服务器上启用 TLS，或从 JDBC URL 中移除这些参数</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need %1 and the URL parameters %2</source>
+        <translation>要加密连接，节点需要 %1 和 URL 参数 %2</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need the URL parameters %1</source>
+        <translation>要加密连接，节点需要 URL 参数 %1</translation>
+    </message>
+    <message>
+        <source>The driver connects only to the primary server</source>
+        <translation>驱动仅连接主服务器</translation>
+    </message>
+    <message>
+        <source>The nodes accept it, but this test does not. To test the rest, set the environment variable SSL_CERT_FILE to a PEM file with its issuer</source>
+        <translation>节点接受该证书，但此测试不接受。要测试其余项目，请将环境变量 SSL_CERT_FILE 设为包含其颁发者的 PEM 文件</translation>
+    </message>
+    <message>
+        <source>Check address, port and firewall, and the driver of an encrypted connection. Check hosts on the Nodes page, or `das-setup deploy --check`, tests the connection from each node</source>
+        <translation>请检查地址、端口和防火墙；如果是加密连接，还请检查驱动。“节点”页面的“检查主机”或 `das-setup deploy --check` 可从每个节点测试连接</translation>
+    </message>
+    <message>
+        <source>These bundles have another database or Subversion password than the folders of: %1.</source>
+        <translation>这些节点包中的数据库或 Subversion 密码与以下节点的文件夹中的不同：%1。</translation>
+    </message>
+    <message>
+        <source>The nodes would fail in the same way. Check the URL parameters and the version of the driver</source>
+        <translation>节点也会以同样的方式失败。请检查 URL 参数和驱动程序的版本</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need other URL parameters.</source>
+        <translation>要加密连接，节点需要其他 URL 参数。</translation>
+    </message>
+    <message>
+        <source>To encrypt the connection, the nodes need %1 and other URL parameters.</source>
+        <translation>要加密连接，节点需要 %1 和其他 URL 参数。</translation>
+    </message>
+    <message>
+        <source>Follow the node&apos;s UPDATE.txt, or restart it with DAS Setup</source>
+        <translation>请按照该节点的 UPDATE.txt 操作，或用 DAS Setup 重启它</translation>
+    </message>
+    <message>
+        <source>%1 had no earlier bundles of this plan, so nothing was compared. To name a change and its steps, use the folder of the last set.</source>
+        <translation>%1 中没有此方案较早的节点包，因此未进行任何比较。要列出更改及其步骤，请使用上一组节点包所在的文件夹。</translation>
+    </message>
+    <message>
+        <source>The key of the nodes changes, so passwords that they have encrypted must be entered again.</source>
+        <translation>节点的密钥将更改，因此必须重新输入它们加密过的密码。</translation>
     </message>
 </context>
 <context>
@@ -12916,6 +13232,21 @@
         <source>The administrator of each node installs its new zip.</source>
         <translation>各节点的管理员安装该节点的新 zip 文件。</translation>
     </message>
+    <message>
+        <source>Choose another folder</source>
+        <translation>请选择其他文件夹</translation>
+    </message>
+    <message>
+        <source>%1 contains the bundles of another plan.</source>
+        <translation>%1 包含另一个方案的节点包。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n bundles with %1</source>
+        <comment>with 3 changes</comment>
+        <translation>
+            <numerusform>包含 %1的 %n 个节点包</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::ChangeList</name>
@@ -13055,6 +13386,10 @@ before: %2</source>
     <message>
         <source>Show passw&amp;ords</source>
         <translation>显示密码(&amp;V)</translation>
+    </message>
+    <message>
+        <source>This file is copied from %1 without a change.</source>
+        <translation>此文件原样复制自 %1。</translation>
     </message>
 </context>
 <context>
@@ -13851,10 +14186,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>转到 %1</translation>
     </message>
     <message>
-        <source>Who gets what, in this order</source>
-        <translation>交付对象及内容（按此顺序）</translation>
-    </message>
-    <message>
         <source>Open &amp;runbook</source>
         <translation>打开操作手册(&amp;R)</translation>
     </message>
@@ -14318,10 +14649,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>要恢复以前的设置，请部署较早的方案。</translation>
     </message>
     <message>
-        <source>The deployments that are in effect and the last bundles, newest first.</source>
-        <translation>当前生效的部署和最近的节点包，最新的在前。</translation>
-    </message>
-    <message>
         <source>Folders on this computer: %1</source>
         <translation>本机上的目录：%1</translation>
     </message>
@@ -14330,8 +14657,24 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>节点包：%1</translation>
     </message>
     <message>
-        <source>They are in %1. No node was seen to have installed them.</source>
-        <translation>它们位于 %1。尚未发现有节点安装了它们。</translation>
+        <source>The first installation of: %1</source>
+        <translation>首次安装：%1</translation>
+    </message>
+    <message>
+        <source>They were created in %1.</source>
+        <translation>它们创建于 %1 中。</translation>
+    </message>
+    <message>
+        <source>To take them back, run this in the folder of each node, and restart as UPDATE.txt describes: %1</source>
+        <translation>要撤销它们，请在每个节点的文件夹中运行以下命令，并按 UPDATE.txt 的说明重启：%1</translation>
+    </message>
+    <message>
+        <source>The deployments that are in effect and the sets of bundles, newest first.</source>
+        <translation>当前生效的部署和各批节点包，最新的在前。</translation>
+    </message>
+    <message>
+        <source>No node was seen to have installed them.</source>
+        <translation>未发现有节点安装了它们。</translation>
     </message>
 </context>
 <context>
@@ -16004,6 +16347,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>The cluster&apos;s key is in %1. Back up that folder.</source>
         <translation>集群的密钥位于 %1。请备份该目录。</translation>
     </message>
+    <message>
+        <source>Changes</source>
+        <translation>更改</translation>
+    </message>
 </context>
 <context>
     <name>das::ReviewView</name>
@@ -17542,6 +17889,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>A setting of the connection pool</source>
         <translation>连接池的一项设置</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s default codec fails if /tmp is mounted with noexec</source>
+        <translation>如果 /tmp 以 noexec 挂载，Spark 的默认编解码器会失败</translation>
     </message>
 </context>
 </TS>
