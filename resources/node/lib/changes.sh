@@ -610,10 +610,11 @@ review_settings() { # EARLIER LATER [ACCEPT_NAME]
             continue
         fi
         risk=${3:-$risk}
-        if is_accepted "$risk"; then
+        object "$risk" "  $text"
+        # The objection is an error message. Output that is saved without those must have the line too.
+        # shellcheck disable=SC3013 # The sh of every Linux has the test -ef.
+        if is_accepted "$risk" || [ ! /proc/self/fd/1 -ef /proc/self/fd/2 ]; then
             say "  $text [$risk]"
-        else
-            object "$risk" "  $text"
         fi
     done <<SETTINGS
 $changed_settings

@@ -73,6 +73,16 @@ class TestNamedSettings : public QObject, private test::SingleServerFixture {
 
 private slots:
     void init() { resetFixture(); }
+
+    void saved_output_has_the_risky_settings_once()
+    {
+        installAndStart();
+        m_plan.eventStore.eventRetentionDays = 30;
+        createBundle();
+        const QByteArray line = "Days to keep events: forever -> 30";
+        QCOMPARE(install(u"--check 2>/dev/null"_s).out.count(line), 1);
+        QCOMPARE(install(u"--check 2>&1"_s).out.count(line), 1);
+    }
     void cleanup() { qunsetenv(kAdminPasswordVariable); }
 
     void zip_names_each_setting_and_asks_about_purging()
