@@ -98,6 +98,7 @@ void runBundle(CommandContext &context)
     if (!packs || !fetchMissingJars(*input, bundleBaselines(*input), context))
         return;
     printPackWarnings(*input, *packs, context);
+    const bool wasPlanUsedBefore = input->plan.security.adminPasswordExists;
     const std::optional<BundleReview> bundles = confirmBundles(*input, context);
     if (!bundles)
         return;
@@ -128,6 +129,11 @@ void runBundle(CommandContext &context)
         !work.isNewCluster()) {
         for (const QString &line : describeHandover(input->plan, work))
             context.printMessage(line);
+    } else if (wasPlanUsedBefore && !bundles->review.earlierBundles) {
+        context.printMessage(
+            Text::tr("%1 had no earlier bundles of this plan, so nothing was compared. To name a "
+                     "change and its steps, use the folder of the last set.")
+                .arg(folder));
     }
     printOpenRows(readiness, context);
 }

@@ -63,6 +63,9 @@ QStringList ClusterChange::describe() const
     }
     for (const QString &name : changedPasswordNames)
         lines.append(describePasswordChange(name));
+    if (changesKey)
+        lines.append(Text::tr("The key of the nodes changes, so passwords that they have encrypted "
+                              "must be entered again."));
     if (changesCertificate())
         lines.append(Text::tr("The certificate of the nodes changes."));
     lines += describeJars(writtenFiles, Text::tr("New jar: %1")) +
@@ -110,7 +113,8 @@ QJsonObject changesToJson(const QList<ClusterChange> &changes)
                           {u"plan"_s, QString::fromUtf8(planToJson(change.plan))},
                           {u"earlierTime"_s, change.earlierTime.toString(Qt::ISODate)},
                           {u"keepDays"_s, change.newRetentionDays},
-                          {u"changesTimeZone"_s, change.changesTimeZone}};
+                          {u"changesTimeZone"_s, change.changesTimeZone},
+                          {u"changesKey"_s, change.changesKey}};
         if (change.earlierPlan)
             entry.insert(u"earlierPlan"_s, QString::fromUtf8(planToJson(*change.earlierPlan)));
         for (const auto &[key, member] : kSavedLists)
@@ -134,7 +138,8 @@ QList<ClusterChange> changesFromJson(const QJsonObject &json)
             .earlierPlan = readStoredPlan(entry[u"earlierPlan"_s].toString().toUtf8()),
             .earlierTime = QDateTime::fromString(entry[u"earlierTime"_s].toString(), Qt::ISODate),
             .newRetentionDays = entry[u"keepDays"_s].toInt(),
-            .changesTimeZone = entry[u"changesTimeZone"_s].toBool()};
+            .changesTimeZone = entry[u"changesTimeZone"_s].toBool(),
+            .changesKey = entry[u"changesKey"_s].toBool()};
         for (const auto &[key, member] : kSavedLists)
             change.*member = entry[key].toVariant().toStringList();
         changes.append(change);

@@ -38,6 +38,7 @@ struct ClusterChange {
     QStringList changedPasswordNames = {};
     int newRetentionDays = 0; ///< See SettingEffects::newRetentionDays.
     bool changesTimeZone = false;
+    bool changesKey = false; ///< False for a renewed certificate, which has the same key.
     QStringList confirmedRisks =
         {}; ///< The English text of each risk that the sender has accepted.
 

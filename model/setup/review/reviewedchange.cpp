@@ -1,5 +1,6 @@
 #include "setup/review/reviewedchange.h"
 
+#include "base/pack/keystoreinspection.h"
 #include "base/plan/storedplan.h"
 #include "base/support/fileio.h"
 #include "base/support/languages.h"
@@ -7,6 +8,18 @@
 #include <QJsonDocument>
 
 namespace das {
+
+namespace {
+
+/// Returns true if both versions of `keystore` are known to have the same key.
+bool hasSameKey(const FileChange &keystore)
+{
+    const auto before = inspectKeystoreCached(keystore.before, {}).certificate;
+    const auto after = inspectKeystoreCached(keystore.after, {}).certificate;
+    return before && after && before->publicKey == after->publicKey;
+}
+
+} // namespace
 
 ClusterChange changeOfReview(const Review &review, const ClusterPlan &plan)
 {
@@ -25,9 +38,12 @@ ClusterChange changeOfReview(const Review &review, const ClusterPlan &plan)
         change.installedNodes.append(planned.id);
         if (!node->files.isEmpty() || node->changesStartCommand())
             change.changedNodes.append(planned.id);
-        for (const FileChange &file : node->files)
-            (file.isDeleted() ? change.removedFiles : change.writtenFiles)
-                .append(file.path.section(u'/', -1));
+        for (const FileChange &file : node->files) {
+            const QString name = file.path.section(u'/', -1);
+            (file.isDeleted() ? change.removedFiles : change.writtenFiles).append(name);
+            if (name == kNodeKeystoreName && !hasSameKey(file))
+                change.changesKey = true;
+        }
     }
     change.writtenFiles.removeDuplicates();
     change.removedFiles.removeDuplicates();

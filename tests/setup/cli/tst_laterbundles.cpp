@@ -9,6 +9,7 @@
 #include "setup/review/bundlereview.h"
 #include "support/clirun.h"
 #include "support/resultmacros.h"
+#include "support/samplekeystores.h"
 #include "support/standinpack.h"
 #include "support/testmain.h"
 
@@ -87,7 +88,26 @@ private slots:
         m_plan = samplePlan(Pattern::MinimumHa, kSamplePackProductId);
         m_plan.source = writeSamplePack(m_folder->path()).value();
         m_plan.deploymentSync.url = u"svn://127.0.0.1:1/das"_s; // A new password is tried there.
-        bundle({}, {"the bundles of"});
+        bundle({}, {"the bundles of", "nothing was compared"});
+    }
+
+    void new_output_folder_says_that_nothing_was_compared()
+    {
+        m_plan.security.adminPasswordExists = true;
+        bundle({}, {"nothing was compared"});
+        run({u"bundle"_s, u"--out"_s, path(u"other"_s)}, {"nothing was compared"}, {});
+    }
+
+    void new_key_is_named_as_a_change()
+    {
+        qputenv(kKeystorePasswordVariable, test::kSampleKeystorePassword);
+        test::addSampleKeystore(m_plan, m_folder->path());
+        bundle({}, {});
+        QVERIFY2(updateText().contains("The key of the nodes changes"), updateText().constData());
+        m_plan.nodes.last().heapSize = u"3g"_s;
+        bundle({}, {});
+        QVERIFY2(!updateText().contains("The key of the nodes changes"), updateText().constData());
+        qunsetenv(kKeystorePasswordVariable);
     }
 
     void each_set_shows_only_its_own_change()
