@@ -13277,6 +13277,10 @@
         <source>The key of the nodes changes, so passwords that they have encrypted must be entered again.</source>
         <translation>يتغير مفتاح العقد، لذا يجب إدخال كلمات المرور التي شفّرتها من جديد.</translation>
     </message>
+    <message>
+        <source>forever</source>
+        <translation>إلى الأبد</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

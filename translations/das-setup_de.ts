@@ -13093,6 +13093,10 @@
         <source>The key of the nodes changes, so passwords that they have encrypted must be entered again.</source>
         <translation>Der Schlüssel der Knoten ändert sich, daher müssen die von ihnen verschlüsselten Passwörter neu eingegeben werden.</translation>
     </message>
+    <message>
+        <source>forever</source>
+        <translation>unbegrenzt</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

@@ -13093,6 +13093,10 @@
         <source>The key of the nodes changes, so passwords that they have encrypted must be entered again.</source>
         <translation>La clave de los nodos cambia, por lo que hay que volver a introducir las contraseñas que han cifrado.</translation>
     </message>
+    <message>
+        <source>forever</source>
+        <translation>para siempre</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

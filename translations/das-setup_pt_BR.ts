@@ -13093,6 +13093,10 @@
         <source>The key of the nodes changes, so passwords that they have encrypted must be entered again.</source>
         <translation>A chave dos nós muda, por isso as senhas que eles criptografaram precisam ser informadas novamente.</translation>
     </message>
+    <message>
+        <source>forever</source>
+        <translation>para sempre</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

@@ -13047,6 +13047,10 @@
         <source>The key of the nodes changes, so passwords that they have encrypted must be entered again.</source>
         <translation>节点的密钥将更改，因此必须重新输入它们加密过的密码。</translation>
     </message>
+    <message>
+        <source>forever</source>
+        <translation>永久</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

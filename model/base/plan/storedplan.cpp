@@ -235,9 +235,9 @@ QString settingTitle(const Setting &setting)
 
 QString SettingChange::text() const
 {
-    const auto shown = [](const QString &value) {
-        return value.isEmpty() ? Text::tr("none") : value;
-    };
+    // "Days to keep events: none" would read as keeping nothing.
+    const QString unset = key == "eventStore/keepDays"_L1 ? Text::tr("forever") : Text::tr("none");
+    const auto shown = [&unset](const QString &value) { return value.isEmpty() ? unset : value; };
     return Text::tr("%1: %2 → %3").arg(title, shown(before), shown(after));
 }
 

@@ -256,7 +256,7 @@ private:
         m_bob.plan.eventStore.eventRetentionDays = 30;
         const test::CliRun unconfirmedRun = run(m_bob, u"deploy"_s);
         VERIFY_EXIT(unconfirmedRun, ExitUsage);
-        VERIFY_PRINTS(unconfirmedRun, "Days to keep events: none → 30\n");
+        VERIFY_PRINTS(unconfirmedRun, "Days to keep events: forever → 30\n");
         VERIFY_PRINTS(unconfirmedRun,
                       "What may be lost: Events older than 30 days will be deleted every day. "
                       "That includes the results of your Spark scripts");
@@ -279,7 +279,7 @@ private:
             const test::CliRun olderRun = run(m_alice, command);
             VERIFY_EXIT(olderRun, exitCode);
             VERIFY_PRINTS(olderRun, "This plan lacks a change that a deployment has made");
-            VERIFY_PRINTS(olderRun, "Days to keep events: 30 → none");
+            VERIFY_PRINTS(olderRun, "Days to keep events: 30 → forever");
             QVERIFY(!olderRun.err.contains("Next: das-setup deploy"));
         }
         QCOMPARE(startAndStopCount(), countBefore);
@@ -301,8 +301,8 @@ private:
         VERIFY_EXIT(listRun, ExitDone);
         const QByteArrayList lines = listRun.out.split('\n');
         QCOMPARE(listRun.out.count(", by root@"), 3);
-        QCOMPARE(lines.value(1), "    Days to keep events: 30 → none");
-        QCOMPARE(lines.value(3), "    Days to keep events: none → 30");
+        QCOMPARE(lines.value(1), "    Days to keep events: 30 → forever");
+        QCOMPARE(lines.value(3), "    Days to keep events: forever → 30");
         const test::CliRun undoRun = run(m_bob, u"undo"_s, {kYes});
         VERIFY_EXIT(undoRun, ExitDone);
         VERIFY_PRINTS(undoRun, "This undoes the deployment of 2");

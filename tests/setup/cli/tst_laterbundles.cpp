@@ -115,7 +115,7 @@ private slots:
         bundle({"Nothing differs from the bundles of"}, {"Changed files", "What to do"});
         m_plan.eventStore.eventRetentionDays = 30;
         bundle({"Compared with the bundles of", "of node1: analytics-config.xml\n", "older than 30",
-                "What changes\n   Days to keep events: none → 30\n", "1. Install each zip",
+                "What changes\n   Days to keep events: forever → 30\n", "1. Install each zip",
                 "2. Close the event ports", "3. Stop all nodes", "4. Start all nodes",
                 "5. Open the event ports", "6. Check the nodes"},
                {"\n7. ", "time zone", "Earlier changes"});
@@ -139,7 +139,7 @@ private slots:
         const QByteArray text = updateText();
         const QByteArray top = text.left(text.indexOf("1. INSTALL"));
         for (const char *part :
-             {"Compared with the sender's files of 2", "- Days to keep events: none -> 30",
+             {"Compared with the sender's files of 2", "- Days to keep events: forever -> 30",
               "older than 30 days will be deleted",
               "has confirmed these risks: - Delete the dashboards"})
             QVERIFY2(top.contains(part), top.constData());

@@ -110,7 +110,7 @@ private slots:
 
         driver.session().update({},
                                 [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 30; });
-        driver.waitForDetail(u"Days to keep events: none → 30"_s);
+        driver.waitForDetail(u"Days to keep events: forever → 30"_s);
         for (const QSize &size : {QSize(1366, 768), QSize(1024, 700)}) {
             driver.wizard().resize(size);
             for (const QString &name : {u"reviewChanges"_s, u"lossText"_s, u"nodeFolderEdit0"_s})
