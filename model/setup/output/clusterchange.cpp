@@ -127,7 +127,8 @@ QJsonObject changesToJson(const QList<ClusterChange> &changes)
 QList<ClusterChange> changesFromJson(const QJsonObject &json)
 {
     QList<ClusterChange> changes;
-    for (const QJsonValue &entry : json[u"changes"_s].toArray()) {
+    const QJsonArray entries = json[u"changes"_s].toArray();
+    for (const QJsonValue entry : entries) {
         const std::optional<ClusterPlan> plan =
             readStoredPlan(entry[u"plan"_s].toString().toUtf8());
         if (!plan)
