@@ -85,7 +85,7 @@ Deviation misspelledName(const QString &where, DeviationSubject subject, const Q
 QStringList namesToCompareWith(const NodePlan &node, const ClusterPlan &plan,
                                const QStringList &stems)
 {
-    QHash<QString, QSet<int>> rolesByStem;
+    QHash<QString, QSet<Roles::Int>> rolesByStem;
     for (qsizetype i = 0; i < stems.size(); ++i)
         rolesByStem[stems[i]].insert(plan.nodes[i].roles.toInt());
     QStringList names;
