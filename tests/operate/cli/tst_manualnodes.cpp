@@ -291,8 +291,8 @@ private slots:
         createAndUnzipBundle(u"indexer1"_s);
         QVERIFY(readFile(path(u"indexer1"_s) + axis2Path).value().contains(">aws<"));
         QVERIFY(QDir(home(u"indexer1"_s)).removeRecursively());
-        const CliRun diff = runCliCommand({u"diff"_s, planFile()}); // The folder copies a peer.
-        QVERIFY2(diff.out.contains("Copied from receiver1: indexer1" + axis2Path.toUtf8()) &&
+        const CliRun diff = runCliCommand({u"diff"_s, planFile()}); // It copies the other indexer.
+        QVERIFY2(diff.out.contains("Copied from indexer2: indexer1" + axis2Path.toUtf8()) &&
                      !diff.out.contains(">wka<") && !diff.err.contains("pack.membership"),
                  (diff.err + diff.out.left(2000)).constData());
         // The cluster uses the membership scheme "aws", but the product pack's axis2.xml does not,
