@@ -45,7 +45,7 @@ class PairStates(ClusterStates, EventPair):
         secrets = self.plan_file.with_suffix('.secrets.json')
         with self.steady_events():
             hidden = secrets.rename(self.folder / 'hidden-secrets')
-            self.deploy('--node', 'node2', command='restart')
+            self.deploy(command='restart')
             self.expect_status('the gap is a warning, and nothing was measured',
                                lambda status: status.exit_code == 0 and status.severities('index.gap') == {'warning'}
                                and status.verdicts['searching'] == 'unknown' and not status.document['tables'])
@@ -90,14 +90,15 @@ class PairStates(ClusterStates, EventPair):
         self.expect_healthy()
 
     def start_slowly(self):
-        """A short time limit has the same effect as a slow host."""
+        """A short time limit has the same effect as a slow host. The stop of one server can close a shard of the other one's index."""
         self.deploy('--node', 'node2', command='stop')
         self.plan['ssh'] = {'timeoutSeconds': 10}
         output = self.deploy(command='start', exit_code=1)
         expect('the time limit is the cause', 'has not logged' in output and 'ssh/timeoutSeconds in the plan file' in output, output)
         del self.plan['ssh']
         self.save_plan()
-        self.expect_healthy()
+        wait_for('the slow server starts', self.status, lambda status: status.have_joined(PAIR))
+        self.recover()
 
     def kill_undo(self):
         user, password = self.plan['connections']['main']['user'], self.password
