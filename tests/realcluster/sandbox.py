@@ -51,7 +51,9 @@ class Sandbox:
     def interrupt_second_start(self):
         self.process = self.start_program()
         wait_for('the server of node1 is starting, or das-setup has ended',
-                 lambda: self.process.poll() is not None or any('/bin/java' in line for line in self.processes()))
+                 lambda: self.process.poll() is not None
+                 or 'Starting node1' in self.output.read_text() and any('/bin/java' in line for line in self.processes()))
         self.process.send_signal(signal.SIGINT)
-        expect('das-setup ends without an error', self.process.wait() == 0, self.output.read_text())
+        wait_for('das-setup ends', lambda: self.process.poll() is not None)
+        expect('das-setup ends without an error', self.process.returncode == 0, self.output.read_text())
         expect_eventually('no server is left', self.processes, lambda processes: not processes)

@@ -9,13 +9,17 @@ namespace {
 std::atomic_int signalCount = 0;
 static_assert(std::atomic_int::is_always_lock_free); // Required for use in a signal handler.
 
+void countSignal(int /*number*/)
+{
+    ++signalCount;
+}
+
 } // namespace
 
 Interruption::Interruption()
 {
-    signalCount = 0;
     struct sigaction recordSignalAction {};
-    recordSignalAction.sa_handler = [](int) { ++signalCount; };
+    recordSignalAction.sa_handler = countSignal;
     recordSignalAction.sa_flags = SA_RESTART;
     ::sigaction(SIGINT, &recordSignalAction, &m_previousSigint);
     ::sigaction(SIGTERM, &recordSignalAction, &m_previousSigterm);
@@ -29,6 +33,8 @@ Interruption::~Interruption()
     ::sigaction(SIGINT, &m_previousSigint, nullptr);
     ::sigaction(SIGTERM, &m_previousSigterm, nullptr);
     ::sigaction(SIGHUP, &m_previousSighup, nullptr);
+    if (m_previousSigint.sa_handler != countSignal) // No outer object still needs the count.
+        signalCount = 0;
 }
 
 bool Interruption::isStopRequested() const

@@ -8,6 +8,9 @@ namespace das {
 
 /// Catches SIGINT, SIGTERM and SIGHUP while the object exists, so that they do not end the program.
 /// A long operation polls isStopRequested() and stops when no file is half written.
+///
+/// Objects can be nested, as when one command runs another. All of them then see each signal that
+/// has arrived since the outermost one was created.
 class Interruption {
 public:
     Interruption();

@@ -22,9 +22,9 @@ QString shortSandboxPath(const QString &path)
 }
 
 /// Runs a das-setup subcommand on the plan file of the sandbox (a trial cluster on this computer).
-/// Prints the subcommand's output only if it fails.
+/// Prints the subcommand's output only if it fails for another reason than `interruption`.
 Result<> runSubcommandForSandbox(const Sandbox &sandbox, const QStringList &command,
-                                 const CommandContext &context)
+                                 const Interruption &interruption, const CommandContext &context)
 {
     const QStringList files{sandbox.input().planFile, u"--secrets"_s, sandbox.secretsFile()};
     std::istringstream emptyInputStream;
@@ -32,7 +32,8 @@ Result<> runSubcommandForSandbox(const Sandbox &sandbox, const QStringList &comm
     if (runCli(context.commands, QStringList{u"das-setup"_s} + command + files,
                {emptyInputStream, output, output}) == ExitDone)
         return {};
-    context.streams.err << output.str();
+    if (!interruption.isStopRequested())
+        context.streams.err << output.str();
     return fail(Text::tr("%1 has failed").arg(u"das-setup "_s + command.first()));
 }
 
@@ -87,11 +88,12 @@ void runSandbox(CommandContext &context)
         sandbox.start()
             .and_then([&] {
                 reportStep(Text::tr("Testing the connections..."));
-                return runSubcommandForSandbox(sandbox, {u"test"_s, u"--timeout=60"_s}, context);
+                return runSubcommandForSandbox(sandbox, {u"test"_s, u"--timeout=60"_s},
+                                               interruption, context);
             })
             .and_then([&] {
                 return runSubcommandForSandbox(sandbox, {u"deploy"_s, u"--local"_s, u"--yes"_s},
-                                               context);
+                                               interruption, context);
             })
             .and_then(
                 [&] { return sandbox.packContainsServer() ? sandbox.startNodes() : Result<>(); })

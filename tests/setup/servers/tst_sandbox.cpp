@@ -51,14 +51,14 @@ QList<QByteArray> processCommandLinesContaining(const QString &text)
 /// Runs `das-setup sandbox` as a process.
 class SandboxProcess : public QProcess {
 public:
-    /// Returns false if the program ends before the sandbox is ready.
-    bool startAndWait(const QString &folder)
+    /// Returns false if the program ends before it prints `text`, by default that it is ready.
+    bool startAndWait(const QString &folder, const QByteArray &text = "Ctrl-C")
     {
         setProcessChannelMode(MergedChannels);
         start(QStringLiteral(DAS_SETUP_PROGRAM), {u"sandbox"_s, folder});
-        while (!output.contains("Ctrl-C") && waitForReadyRead(kSandboxProcessTimeoutMs))
+        while (!output.contains(text) && waitForReadyRead(kSandboxProcessTimeoutMs))
             output += readAll();
-        return output.contains("Ctrl-C");
+        return output.contains(text);
     }
 
     QByteArray output;
@@ -132,6 +132,20 @@ private slots:
         QVERIFY(sandbox.waitForFinished(kSandboxProcessTimeoutMs));
         QCOMPARE(sandbox.exitCode(), 0);
         QCOMPARE(processCommandLinesContaining(m_folder), QList<QByteArray>());
+    }
+
+    void interruption_during_the_connection_tests_is_not_lost()
+    {
+        SandboxProcess sandbox;
+        QVERIFY2(sandbox.startAndWait(m_folder, "Testing the connections"),
+                 sandbox.output.constData());
+        ::kill(pid_t(sandbox.processId()), SIGINT);
+        QVERIFY(sandbox.waitForFinished(kSandboxProcessTimeoutMs));
+        QCOMPARE(sandbox.exitCode(), 0);
+        QCOMPARE(processCommandLinesContaining(m_folder), QList<QByteArray>());
+        // A stopped deployment says that the servers keep running, which is false in a sandbox.
+        const QByteArray output = sandbox.readAll();
+        QVERIFY2(!output.contains("keep running"), output.constData());
     }
 
     void rules_are_relaxed_only_for_sample_nodes()
