@@ -150,7 +150,7 @@ class TestDocumentedClusters : public QObject {
     {
         const ProductProfile &profile = *profileById(m_plan.product);
         const QString top = path(m_plan.product) + u'/';
-        const QString server = profile.launcher.chopped(qstrlen("bin/wso2server.sh"));
+        const QString server = profile.launcher.chopped("bin/wso2server.sh"_L1.size());
         QVERIFY_OK(StandInPack(m_plan.product).writeTo(top));
         const TableScriptsByPath scripts = standInTableScripts();
         QMap<QString, QByteArray> files{
