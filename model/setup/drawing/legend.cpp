@@ -46,11 +46,13 @@ Paragraph hostLegend(const ClusterPlan &plan, const PlanComparison &comparison)
         const Deviation *unusualName = comparison.find(where, Deviation::Subject::HostName);
         const Deviation *unusualAddress = comparison.find(where);
         const QString address = host.address.isEmpty() ? Text::tr("No address") : host.address;
-        // One run keeps the name and the address on one line.
-        addLegendItem(row, unusualName == nullptr && unusualAddress == nullptr
-                               ? QList<TextRun>{{host.name + u' ' + address}}
-                               : addressRuns(host.name, unusualName)
-                                     << TextRun{u" "_s} << addressRuns(address, unusualAddress));
+        if (unusualName == nullptr && unusualAddress == nullptr) {
+            // One run keeps the name and the address on one line.
+            addLegendItem(row, {{host.name + u' ' + address}});
+        } else {
+            addLegendItem(row, addressRuns(host.name, unusualName)
+                                   << TextRun{u" "_s} << addressRuns(address, unusualAddress));
+        }
     }
     return row;
 }
