@@ -1,5 +1,6 @@
 #include "base/support/text.h"
 #include "operate/rollout/schedulebuilder.h"
+#include "setup/output/nodebundles.h"
 
 #include <algorithm>
 #include <ranges>

@@ -2,6 +2,7 @@
 #include "cli/frame/cli.h"
 #include "support/localpair.h"
 #include "support/onehost.h"
+#include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/singleserverfixture.h"
 #include "support/testmain.h"

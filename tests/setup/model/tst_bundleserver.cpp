@@ -2,6 +2,7 @@
 #include "support/bundlescriptfixture.h"
 #include "support/exhaustive.h"
 #include "support/scriptedserver.h"
+#include "support/serverprocess.h"
 #include "support/standinserver.h"
 #include "support/testmain.h"
 

@@ -2,6 +2,7 @@
 
 #include "base/plan/databases.h"
 #include "frame/connections/connectionstatus.h"
+#include "frame/session/connectiontests.h"
 #include "frame/session/plansession.h"
 #include "frame/session/rememberedpasswords.h"
 #include "frame/widgets/controls.h"
