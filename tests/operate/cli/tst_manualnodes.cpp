@@ -3,6 +3,7 @@
 #include "base/support/fileio.h"
 #include "cli/frame/cli.h"
 #include "support/clirun.h"
+#include "support/exhaustive.h"
 #include "support/manualclusterfixture.h"
 #include "support/resultmacros.h"
 #include "support/serverprocess.h"
@@ -291,8 +292,10 @@ private slots:
         createAndUnzipBundle(u"indexer1"_s);
         QVERIFY(readFile(path(u"indexer1"_s) + axis2Path).value().contains(">aws<"));
         QVERIFY(QDir(home(u"indexer1"_s)).removeRecursively());
-        const CliRun diff = runCliCommand({u"diff"_s, planFile()}); // It copies the other indexer.
-        QVERIFY2(diff.out.contains("Copied from indexer2: indexer1" + axis2Path.toUtf8()) &&
+        const CliRun diff = runCliCommand({u"diff"_s, planFile()});
+        // Only the exhaustive run has a second indexer, which is then the peer.
+        const QByteArray peer = test::isExhaustiveRun() ? "indexer2" : "receiver1";
+        QVERIFY2(diff.out.contains("Copied from " + peer + ": indexer1" + axis2Path.toUtf8()) &&
                      !diff.out.contains(">wka<") && !diff.err.contains("pack.membership"),
                  (diff.err + diff.out.left(2000)).constData());
         // The cluster uses the membership scheme "aws", but the product pack's axis2.xml does not,
