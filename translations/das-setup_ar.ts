@@ -13514,6 +13514,10 @@
         <source>Then give it to each publisher that signs in with it.</source>
         <translation>ثم أعطها لكل ناشر يسجّل الدخول بها.</translation>
     </message>
+    <message>
+        <source>Failover time in seconds</source>
+        <translation>مهلة تجاوز الفشل بالثواني</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

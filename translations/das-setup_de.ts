@@ -13322,6 +13322,10 @@
         <source>Then give it to each publisher that signs in with it.</source>
         <translation>Geben Sie es dann jedem Publisher, der sich damit anmeldet.</translation>
     </message>
+    <message>
+        <source>Failover time in seconds</source>
+        <translation>Failover-Zeit in Sekunden</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

@@ -13322,6 +13322,10 @@
         <source>Then give it to each publisher that signs in with it.</source>
         <translation>Después, désela a cada publicador que inicie sesión con ella.</translation>
     </message>
+    <message>
+        <source>Failover time in seconds</source>
+        <translation>Tiempo de conmutación en segundos</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

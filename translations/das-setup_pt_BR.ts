@@ -13322,6 +13322,10 @@
         <source>Then give it to each publisher that signs in with it.</source>
         <translation>Depois, forneça-a a cada publicador que entra com ela.</translation>
     </message>
+    <message>
+        <source>Failover time in seconds</source>
+        <translation>Tempo de failover em segundos</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

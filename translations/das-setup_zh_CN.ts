@@ -13274,6 +13274,10 @@
         <source>Then give it to each publisher that signs in with it.</source>
         <translation>然后将其提供给每个用它登录的发布端。</translation>
     </message>
+    <message>
+        <source>Failover time in seconds</source>
+        <translation>故障转移时间（秒）</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

@@ -333,7 +333,8 @@ constexpr Setting kClusterSettings[]{
          "das", "Sets the heartbeat timeout in hazelcast.properties, in seconds. Choose more than "
                 "the longest pause of Java. With 0, DAS Setup sets no time."),
      .minimum = 0,
-     .maximum = 3600},
+     .maximum = 3600,
+     .title = QT_TRANSLATE_NOOP("das", "Failover time in seconds")},
     {.key = "timeZone"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::timeZone>,
      .presence = OmittedIfDefault,

@@ -106,7 +106,7 @@ private slots:
         writeFolders({}, {});
         const QString originalPack = std::exchange(m_plan.source, m_plan.nodes.first().localFolder);
         m_plan.cluster.failoverSeconds = 30;
-        bundle({"Failover time: 20 → 30"}, {"imported"});
+        bundle({"Failover time in seconds: 20 → 30"}, {"imported"});
         QVERIFY(bytesOrEmpty(*openZipPack(path(u"out/node1.zip"_s)).value(), u"bin/wso2server.sh"_s)
                     .contains("-Xmx3g"));
 
