@@ -1,3 +1,4 @@
+#include "base/pack/packsource.h"
 #include "base/plan/planjson.h"
 #include "base/plan/sampleplan.h"
 #include "base/plan/secrets.h"
@@ -148,12 +149,20 @@ class TestClusterPage : public QObject {
     Q_OBJECT
 
     test::NetworkSandbox m_network;
-    QTemporaryDir m_folder;
+    std::optional<QTemporaryDir> m_folder;
     test::StandInJava m_java;
     std::optional<test::StandInServices> m_services;
     std::optional<test::StandInHBase> m_hbase;
     ClusterPlan m_plan;
 
+    /// Sets m_plan to a new cluster whose folders are written, and whose servers have never run.
+    void deployNewCluster()
+    {
+        m_plan = createLocalCluster(m_folder.emplace().path());
+        const test::CliRun run = test::runCliCommand(
+            {u"deploy"_s, test::samplePlanPath(m_folder->path()), u"--local"_s});
+        QVERIFY2(run.exitCode == 0, run.err.constData());
+    }
     Result<> startServer(const QString &node) const
     {
         return operateHosts({m_plan, {}, {}, profileById(m_plan.product)}, HostOperation::Start,
@@ -183,14 +192,11 @@ private slots:
         if (!m_network.enterNamespaces())
             DAS_SKIP_UNPRIVILEGED("this user may not create a network namespace");
         applyStyleAndPalette();
-        m_plan = createLocalCluster(m_folder.path());
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "s3cret");
         qputenv("DAS_SETUP_SVN_PASSWORD", "s3cret");
         qputenv("JAVA_HOME", m_java.home().toUtf8());
-        const test::CliRun run =
-            test::runCliCommand({u"deploy"_s, test::samplePlanPath(m_folder.path()), u"--local"_s});
-        QVERIFY2(run.exitCode == 0, run.err.constData());
-        for (const NodePlan &node : samplePlan(Pattern::FullyDistributed, m_plan.product).nodes)
+        for (const NodePlan &node :
+             samplePlan(Pattern::FullyDistributed, kSamplePackProductId).nodes)
             QVERIFY(test::NetworkSandbox::addLoopbackAddress(node.ip.toLatin1()));
     }
 
@@ -217,6 +223,7 @@ private slots:
 
     void drawing_shows_what_is_deployed_and_not_what_is_planned()
     {
+        DAS_RUN_STEP(deployNewCluster());
         ClusterPlan edited = m_plan;
         edited.eventStore.eventRetentionDays = 30;
         edited.nodes.last().id = u"renamed"_s;
@@ -241,6 +248,7 @@ private slots:
 
     void local_folder_is_not_mistaken_for_a_remote_node()
     {
+        DAS_RUN_STEP(deployNewCluster());
         ClusterPlan plan = m_plan;
         plan.nodes[0].ip = u"203.0.113.9"_s;
         ClusterPageFixture page(plan);
@@ -420,6 +428,7 @@ private slots:
 
     void node_is_not_restarted_during_a_deployment()
     {
+        DAS_RUN_STEP(deployNewCluster());
         const QString lock = m_plan.nodes[0].home + u"/das-setup-state/deployment-lock"_s;
         QVERIFY(QDir().mkpath(lock));
         QVERIFY(writeFile(lock + u"/0123456789abcdef"_s, "alice@laptop\n", kPrivateFileMode));
@@ -439,6 +448,7 @@ private slots:
     void page_follows_a_running_cluster()
     {
         DAS_NEEDS_ZOOKEEPER();
+        DAS_RUN_STEP(deployNewCluster());
         m_services.emplace().configurePlan(m_plan);
         QVERIFY(m_hbase.emplace().start(m_plan));
         // A restart tests the services that the nodes were deployed with.
