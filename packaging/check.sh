@@ -121,8 +121,9 @@ long() {
     ctest --preset release -L long -j "$(nproc)"
 }
 
-# Checks that the quick tests and their variants depend neither on their order nor on the speed of this computer. They run twice, each
-# time with the tests and their functions in a new random order, while four other processes keep the processor busy.
+# Checks that the quick tests and their variants depend neither on their order nor on the speed of this computer. They run twice,
+# while four other processes keep the processor busy. The functions of a test run in a random order and then in its reverse, so that
+# each function comes after each other one once.
 shuffled() (
     all_tests
     busy=
@@ -132,8 +133,8 @@ shuffled() (
         while :; do :; done &
         busy="$busy $!"
     done
-    for _ in 1 2; do
-        seed=$(date +%s)
+    now=$(date +%s)
+    for seed in "$now" "-$now"; do
         echo "DAS_SETUP_SHUFFLE=$seed"
         DAS_SETUP_SHUFFLE=$seed sh packaging/test.sh
         DAS_SETUP_SHUFFLE=$seed ctest --preset release -L variants -j "$(nproc)" --schedule-random

@@ -67,7 +67,8 @@ void useEmptyHomeFolder(const QString &name)
 }
 
 /// Returns the names of the test functions of `testClass` in a random order that depends on `seed`.
-QStringList shuffledFunctions(const QMetaObject &testClass, unsigned seed)
+/// A negative seed gives the reverse of the order of the positive one.
+QStringList shuffledFunctions(const QMetaObject &testClass, int seed)
 {
     static const QRegularExpression otherSlots(u"^(init|cleanup)(TestCase)?$|_data$"_s);
     QStringList functions;
@@ -76,7 +77,9 @@ QStringList shuffledFunctions(const QMetaObject &testClass, unsigned seed)
         if (testClass.method(i).access() == QMetaMethod::Private && !name.contains(otherSlots))
             functions.append(name);
     }
-    std::ranges::shuffle(functions, QRandomGenerator(seed));
+    std::ranges::shuffle(functions, QRandomGenerator(unsigned(qAbs(seed))));
+    if (seed < 0)
+        std::ranges::reverse(functions);
     return functions;
 }
 
@@ -107,7 +110,7 @@ int runTest(int argc, char **argv)
     arguments.removeOne(name);
     if (const int seed = qEnvironmentVariableIntValue("DAS_SETUP_SHUFFLE");
         seed != 0 && arguments.size() == 1)
-        arguments += shuffledFunctions(*testClass.metaObject, unsigned(seed));
+        arguments += shuffledFunctions(*testClass.metaObject, seed);
     return QTest::qExec(testClass.createTest().get(), arguments);
 }
 
