@@ -177,15 +177,18 @@ void SvgWriter::writeText(const DiagramText &text)
                              text.anchor == TextAnchor::Middle ? "middle"_L1 : "end"_L1);
     if (text.runs.size() == 1)
         return writeRun(text.runs.first());
+    // Without this attribute, librsvg drops the spaces at the ends of each run.
+    m_xml.writeAttribute("xml:space"_L1, "preserve"_L1);
     m_xml.setAutoFormatting(false); // The indentation of the runs would be drawn as spaces.
-    bool followsMark = false;
-    for (const TextRun &run : text.runs) {
+    const auto isMarked = [&text](qsizetype i) {
+        return !text.runs.value(i).markedSetting.isEmpty();
+    };
+    for (qsizetype i = 0; i < text.runs.size(); ++i) {
         m_xml.writeStartElement("tspan"_L1);
         // The widths are estimates, so only the runs that must meet a highlight have a position.
-        const bool isMarked = !run.markedSetting.isEmpty();
-        if (std::exchange(followsMark, isMarked) || isMarked)
-            m_xml.writeAttribute("x"_L1, svgNumber(text.rect.left() + run.offset));
-        writeRun(run);
+        if (isMarked(i - 1) || isMarked(i) || isMarked(i + 1))
+            m_xml.writeAttribute("x"_L1, svgNumber(text.rect.left() + text.runs[i].offset));
+        writeRun(text.runs[i]);
     }
     m_xml.writeEndElement();
     m_xml.setAutoFormatting(true);

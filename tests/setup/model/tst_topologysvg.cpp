@@ -6,6 +6,7 @@
 #include "support/testmain.h"
 
 #include <QProcess>
+#include <QRegularExpression>
 #include <QStandardPaths>
 #include <QTest>
 #include <QXmlStreamReader>
@@ -97,6 +98,22 @@ private slots:
     void same_plan_gives_the_same_bytes()
     {
         QCOMPARE(renderSvg(sevenNodePlan()), renderSvg(sevenNodePlan()));
+    }
+
+    void spaces_between_the_parts_of_a_line_are_preserved()
+    {
+        const QStringList lines = QString::fromUtf8(renderSvg(sevenNodePlan())).split(u'\n');
+        const QStringList linesWithParts = lines.filter(u"<tspan"_s);
+        QVERIFY(!linesWithParts.isEmpty());
+        QCOMPARE(linesWithParts.filter(u"xml:space=\"preserve\""_s), linesWithParts);
+    }
+
+    void part_of_an_address_before_a_highlight_is_positioned_with_it()
+    {
+        ClusterPlan plan = sevenNodePlan();
+        plan.hosts[1].address = u"192.0.20.168"_s;
+        const QString svg = QString::fromUtf8(renderSvg(plan));
+        QVERIFY(svg.contains(QRegularExpression(u"<tspan x=[^>]*>192[.]0[.]</tspan>"_s)));
     }
 
     void title_summarises_the_plan_and_its_issues()
