@@ -12,6 +12,7 @@ namespace {
 constexpr qreal kStatusIconSize = 14;
 constexpr qreal kStatusIconIndent = 19;
 constexpr qreal kMarkPadding = 3;
+constexpr qreal kRoundingTolerance = 0.01;
 
 struct StatusMarkStyle {
     QLatin1StringView iconName;
@@ -73,7 +74,6 @@ struct WrappedLine {
 qsizetype lengthOnLine(const TextRun &run, const WrappedLine &line, qreal width,
                        const TextMeasure &measure)
 {
-    constexpr qreal kRoundingTolerance = 0.01;
     const qreal room = width - 2 * runPadding(run) + kRoundingTolerance;
     const auto fits = [&](const QString &text) {
         return line.width + measure(text, run.bold) <= room;
@@ -93,26 +93,49 @@ qsizetype lengthOnLine(const TextRun &run, const WrappedLine &line, qreal width,
     return std::max<qsizetype>(1, fitting);
 }
 
+/// Appends the run `rest` to the last of `lines`, and adds lines for what does not fit there.
+void appendRun(QList<WrappedLine> &lines, TextRun rest, qreal width, const TextMeasure &measure)
+{
+    rest.text = drawableRunText(rest);
+    while (!rest.text.isEmpty()) {
+        WrappedLine &line = lines.last();
+        TextRun part = rest;
+        part.text.truncate(lengthOnLine(rest, line, width, measure));
+        if (!part.text.isEmpty()) {
+            part.offset = line.width + runPadding(part);
+            line.width = part.offset + measure(part.text, part.bold) + runPadding(part);
+            line.runs.append(part);
+        }
+        rest.text.remove(0, part.text.size());
+        if (rest.text.startsWith(u' '))
+            rest.text.remove(0, 1);
+        if (!rest.text.isEmpty())
+            lines.append(WrappedLine());
+    }
+}
+
+/// Groups the runs that have no space between them, such as the parts of a marked address.
+QList<QList<TextRun>> groupAdjoiningRuns(const QList<TextRun> &runs)
+{
+    QList<QList<TextRun>> groups;
+    for (const TextRun &run : runs) {
+        if (groups.isEmpty() || groups.last().last().text.endsWith(u' ') ||
+            run.text.startsWith(u' '))
+            groups.emplaceBack();
+        groups.last().append(run);
+    }
+    return groups;
+}
+
 QList<WrappedLine> wrapRuns(const QList<TextRun> &runs, qreal width, const TextMeasure &measure)
 {
     QList<WrappedLine> lines(1);
-    for (TextRun rest : runs) {
-        rest.text = drawableRunText(rest);
-        while (!rest.text.isEmpty()) {
-            WrappedLine &line = lines.last();
-            TextRun part = rest;
-            part.text.truncate(lengthOnLine(rest, line, width, measure));
-            if (!part.text.isEmpty()) {
-                part.offset = line.width + runPadding(part);
-                line.width = part.offset + measure(part.text, part.bold) + runPadding(part);
-                line.runs.append(part);
-            }
-            rest.text.remove(0, part.text.size());
-            if (rest.text.startsWith(u' '))
-                rest.text.remove(0, 1);
-            if (!rest.text.isEmpty())
-                lines.append(WrappedLine());
-        }
+    for (const QList<TextRun> &group : groupAdjoiningRuns(runs)) {
+        if (group.size() > 1 &&
+            lines.last().width + unwrappedWidth({group}, measure) > width + kRoundingTolerance)
+            lines.append(WrappedLine());
+        for (const TextRun &run : group)
+            appendRun(lines, run, width, measure);
     }
     lines.removeIf([](const WrappedLine &line) { return line.runs.isEmpty(); });
     return lines;

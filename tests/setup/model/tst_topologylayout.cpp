@@ -1,5 +1,7 @@
 #include "base/plan/sampleplan.h"
 #include "base/profile/profilecatalog.h"
+#include "setup/drawing/markedtext.h"
+#include "setup/drawing/primitives.h"
 #include "setup/drawing/services.h"
 #include "setup/drawing/textmeasure.h"
 #include "setup/drawing/topologylayout.h"
@@ -499,6 +501,19 @@ private slots:
         plan.nodes[0].ip = u"10.0.0.1"_s;
         QCOMPARE(nodeBoxIds(plan), ids);
         QCOMPARE(firstLayoutViolation(layoutPlan(plan), plan), QString());
+    }
+
+    void marked_address_is_not_split_between_two_lines()
+    {
+        const Paragraph text{
+            {{u"hbase3 "_s}, {u"192.0."_s}, markedRun(u"20"_s, u"hosts/hbase3"_s), {u".172"_s}}};
+        const qreal addressWidth = unwrappedWidth({text.runs.sliced(1)}, estimateTextWidth);
+        for (int spareWidth = 0; spareWidth < 60; ++spareWidth) {
+            const TopologyDiagram lines =
+                layOutText({text}, {.width = addressWidth + spareWidth}, estimateTextWidth);
+            QVERIFY2(lines.texts.last().text().endsWith("192.0.20.172"_L1),
+                     qPrintable(lines.texts.last().text()));
+        }
     }
 
     void text_that_is_too_wide_is_wrapped_without_loss()
