@@ -33,7 +33,7 @@ namespace {
 const QByteArray kKillingWrapper = R"sh(#!/bin/sh
 folder=${0%/*}
 echo >>"$folder/calls"
-[ "$(wc -l <"$folder/calls")" -lt "$(cat "$folder/limit")" ] || kill -KILL -1
+[ "$(wc -l <"$folder/calls")" -lt "$(cat "$folder/limit")" ] || { kill -KILL -1; exit; }
 exec "/bin/${0##*/}" "$@"
 )sh";
 
@@ -144,6 +144,24 @@ class TestLocalFaults : public QObject {
         });
     }
 
+    /// Saves the folders for prepareRound(). Call it before the first deployment.
+    void saveOriginalFolders() const
+    {
+        QCOMPARE(QProcess::execute(u"cp"_s, {u"-a"_s, path(u"homes"_s), path(u"originals"_s)}), 0);
+    }
+
+    /// Returns to the saved folders, and deploys to them if the `killed` command is an undo.
+    ///
+    /// A round of kills cannot continue with the folders of the last one. They are changed in
+    /// parallel, so chance decides whether their last deployment has changed one of them or both.
+    void prepareRound(const QString &killed) const
+    {
+        QVERIFY(QDir(path(u"homes"_s)).removeRecursively());
+        QCOMPARE(QProcess::execute(u"cp"_s, {u"-a"_s, path(u"originals"_s), path(u"homes"_s)}), 0);
+        if (killed == "undo"_L1)
+            QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
+    }
+
     /// Runs `command`, and kills it with all its processes at the call `limit` of `program`.
     /// Returns false if the command has ended before that call.
     bool runUntilKilled(const QString &command, int limit, const QString &program = u"mv"_s) const
@@ -217,11 +235,12 @@ private slots:
             return tree;
         };
         const test::FolderSnapshot oldFiles = configuration();
+        saveOriginalFolders();
         QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
         const test::FolderSnapshot newFiles = configuration();
         int killCount = 0;
         for (int limit = 1;; limit += 3, ++killCount) {
-            QCOMPARE(run(killed == "deploy"_L1 ? u"undo"_s : u"deploy"_s).exitCode, int(ExitDone));
+            prepareRound(killed);
             if (!runUntilKilled(killed, limit))
                 break;
             const test::CliRun nextRun = run(next);
@@ -271,11 +290,12 @@ private slots:
         QFETCH(const QString, killed);
         QFETCH(const int, stride);
         useMissingFolders();
+        saveOriginalFolders();
         QCOMPARE(run(u"deploy"_s).exitCode, int(ExitDone));
         const test::FolderSnapshot newFiles = test::withoutScriptCopies(files());
         int killCount = 0;
         for (int limit = 1;; limit += stride, ++killCount) {
-            QCOMPARE(run(killed == "deploy"_L1 ? u"undo"_s : u"deploy"_s).exitCode, int(ExitDone));
+            prepareRound(killed);
             if (!runUntilKilled(killed, limit))
                 break;
             const test::CliRun nextRun = run(killed);
