@@ -17,6 +17,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QTcpServer>
 #include <QTest>
 
 #include <unistd.h>
@@ -118,12 +119,18 @@ private slots:
 
     void other_members_are_not_contacted_without_confirmation()
     {
-        const QByteArray serverLogBefore = m_cluster.servers.back().output();
+        // A socket takes the place of the SSH server, whose log still grows while the connections
+        // of other test functions end.
+        const auto port = quint16(m_cluster.servers.back().port());
+        m_cluster.servers.pop_back();
+        QTcpServer member;
+        QVERIFY(member.listen(QHostAddress::LocalHost, port));
         const test::CliRun run = runImport({firstNodeAddress(), u"--new-keys"_s});
+        QVERIFY(m_cluster.servers.emplace_back().start(m_cluster.path(u"key.pub"_s)));
+        QVERIFY(!member.hasPendingConnections() && !member.waitForNewConnection(0));
         QVERIFY2(run.err.contains("--yes") && run.err.contains("member.unknown"),
                  run.err.constData());
         QCOMPARE(importedNodeIds(), QStringList{u"receiver1"_s});
-        QCOMPARE(m_cluster.servers.back().output(), serverLogBefore);
     }
 
     void one_address_imports_all_nodes_without_passwords()
