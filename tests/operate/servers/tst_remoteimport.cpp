@@ -119,8 +119,8 @@ private slots:
 
     void other_members_are_not_contacted_without_confirmation()
     {
-        // A socket takes the place of the SSH server, whose log still grows while the connections
-        // of other test functions end.
+        // A listening socket replaces the last member's SSH server, and detects any connection.
+        // The server's log cannot prove that, because earlier connections may still write to it.
         const auto port = quint16(m_cluster.servers.back().port());
         m_cluster.servers.pop_back();
         QTcpServer member;
