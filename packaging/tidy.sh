@@ -31,4 +31,4 @@ for batch in [command for command in commands if "/Unity/unity_" in command["fil
 with open("build/tidy/compile_commands.json", "w") as database:
     json.dump(commands, database)
 END
-printf '%s\n' "$files" | xargs -P "$(nproc)" -n 1 clang-tidy -p build/tidy --quiet
+printf '%s\n' "$files" | xargs -P "$(nproc)" -n 1 clang-tidy-22 -p build/tidy --quiet

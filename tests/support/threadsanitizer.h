@@ -2,7 +2,7 @@
 
 #include <QTest>
 
-/// Skips the test in builds with the thread sanitizer, which does not support QProcess in clang 14.
+/// Skips the test in builds with the thread sanitizer, which does not support QProcess in clang 22.
 #define DAS_SKIP_UNDER_TSAN()
 #ifdef __has_feature
 #if __has_feature(thread_sanitizer)
