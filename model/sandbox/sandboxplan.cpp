@@ -72,7 +72,7 @@ void useSevenSampleNodes(ClusterPlan &plan)
     plan.spark.symbolicLink.clear();
     plan.deploymentSync.autoCommitNodeId = guide.deploymentSync.autoCommitNodeId;
     for (quint32 address = QHostAddress(kSandboxNodeAddress).toIPv4Address();
-         NodePlan & node : plan.nodes)
+         NodePlan &node : plan.nodes)
         node.ip = QHostAddress(address++).toString();
 }
 

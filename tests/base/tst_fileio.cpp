@@ -21,7 +21,7 @@ class TestFileIo : public QObject {
 
     static mode_t fileMode(const QString &path)
     {
-        struct stat status {};
+        struct stat status{};
         return ::stat(qPrintable(path), &status) == 0 ? status.st_mode & 07777U : 0;
     }
 

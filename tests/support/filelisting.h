@@ -10,13 +10,13 @@ namespace das::test {
 
 inline unsigned fileMode(const QString &path)
 {
-    struct stat status {};
+    struct stat status{};
     return ::lstat(qPrintable(path), &status) == 0 ? status.st_mode & 07777U : 0;
 }
 
 inline unsigned fileOwner(const QString &path)
 {
-    struct stat status {};
+    struct stat status{};
     return ::lstat(qPrintable(path), &status) == 0 ? status.st_uid : ~0U;
 }
 

@@ -140,15 +140,11 @@ const QList<PlanTextField> &planTextFields()
          u"/dfs/"_s,
          {}},
         {"hosts/",
-         [](ClusterPlan &plan, const QString &value) {
-             plan.hosts.append({value, u"10.9.9.9"_s});
-         },
+         [](ClusterPlan &plan, const QString &value) { plan.hosts.append({value, u"10.9.9.9"_s}); },
          {},
          {}},
         {"hosts/one",
-         [](ClusterPlan &plan, const QString &value) {
-             plan.hosts.append({u"one"_s, value});
-         },
+         [](ClusterPlan &plan, const QString &value) { plan.hosts.append({u"one"_s, value}); },
          {},
          {}},
         {"deploymentSync/url",

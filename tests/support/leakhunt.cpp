@@ -46,7 +46,7 @@ QByteArray toUtf16(const QByteArray &passwordMarker, bool bigEndian)
 
 int filePermissionBits(const QString &path)
 {
-    struct stat status {};
+    struct stat status{};
     return ::stat(QFile::encodeName(path).constData(), &status) == 0
                ? int(status.st_mode & kPermissionBits)
                : 0;

@@ -20,7 +20,7 @@ constexpr qint64 kNanosecondsPerSecond = 1'000'000'000;
 
 TreeEntry readTreeEntry(const QString &path)
 {
-    struct stat status {};
+    struct stat status{};
     const std::string name = QFile::encodeName(path).toStdString();
     if (::lstat(name.c_str(), &status) != 0)
         qFatal("no status of %s", name.c_str());

@@ -18,7 +18,7 @@ void countSignal(int /*number*/)
 
 Interruption::Interruption()
 {
-    struct sigaction recordSignalAction {};
+    struct sigaction recordSignalAction{};
     recordSignalAction.sa_handler = countSignal;
     recordSignalAction.sa_flags = SA_RESTART;
     ::sigaction(SIGINT, &recordSignalAction, &m_previousSigint);

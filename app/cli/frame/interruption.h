@@ -23,9 +23,9 @@ public:
     bool wasSecondSignalReceived() const;
 
 private:
-    struct sigaction m_previousSigint {};
-    struct sigaction m_previousSigterm {};
-    struct sigaction m_previousSighup {};
+    struct sigaction m_previousSigint{};
+    struct sigaction m_previousSigterm{};
+    struct sigaction m_previousSighup{};
 };
 
 } // namespace das

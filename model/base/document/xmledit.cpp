@@ -287,9 +287,8 @@ Result<XmlLocation> parseEditLocation(const SourceText &source, const EditOp &op
     if (requiresElementPath && !path->attribute.isEmpty())
         return fail(Text::tr("the path %1 must end with an element").arg(op.location),
                     source.file());
-    return XmlIndex::build(source).map([&](const XmlIndex &index) {
-        return XmlLocation{{source, index}, *path};
-    });
+    return XmlIndex::build(source).map(
+        [&](const XmlIndex &index) { return XmlLocation{{source, index}, *path}; });
 }
 
 } // namespace

@@ -82,7 +82,7 @@ Result<> listSubfolder(const QByteArray &subfolder, PackListing &listing)
         const QByteArray name = subfolder + item->path().filename().c_str();
         if (name.startsWith("das-setup-") || name == "lost+found")
             continue;
-        struct stat status {};
+        struct stat status{};
         if (::lstat(item->path().c_str(), &status) != 0)
             return fail(qt_error_string(errno), QFile::decodeName(item->path().c_str()));
         listing.entries.append({name, status.st_mode, status.st_size});

@@ -93,7 +93,7 @@ Result<std::optional<PackFile>> FolderPack::read(const QString &path) const
         return fail(
             Text::tr("is a symbolic link to outside the product pack; replace it with the file"),
             link);
-    struct stat status {};
+    struct stat status{};
     // Check the file type first, because opening a named pipe would block.
     if (::stat(QFile::encodeName(file).constData(), &status) != 0 || !S_ISREG(status.st_mode))
         return fail(Text::tr("is not a regular file; replace it with the original file"), file);

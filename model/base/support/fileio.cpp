@@ -65,7 +65,7 @@ Result<> replaceFile(const QString &path, const QByteArray &bytes,
                      QFileDevice::Permissions permissions)
 {
     const QString target = resolveSymlinks(path);
-    struct stat existingFileStatus {};
+    struct stat existingFileStatus{};
     const bool exists = ::stat(QFile::encodeName(target).constData(), &existingFileStatus) == 0;
     if (isDevOrProcPath(target) || (exists && !S_ISREG(existingFileStatus.st_mode)))
         return appendToSpecialFile(target, bytes);

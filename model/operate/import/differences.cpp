@@ -151,7 +151,7 @@ void ImportState::addImportSummaryRows(const QString &settingName, const NodeVal
         const QStringList nodeIds = nodeIdsWithValue(nodeValue.value.text, nodeValues);
         const QString affectedNodesText =
             nodeIds.size() == plan.nodes.size() ? Text::tr("all %1").arg(nodeIds.size())
-            : nodeIds.size() <= 3               ? nodeIds.join(u", "_s)
+            : nodeIds.size() <= 3 ? nodeIds.join(u", "_s)
                                   : Text::tr("%n nodes", nullptr, int(nodeIds.size()));
         settings.append({settingName, nodeValue.value.text, affectedNodesText,
                          QFileInfo(nodeValue.value.place.file).fileName(), isPlanned});

@@ -21,7 +21,7 @@ const QString kLockMarkerFileName = u"of-a-run"_s;
 
 bool isOwnedByCurrentUser(int folder)
 {
-    struct stat status {};
+    struct stat status{};
     return ::fstat(folder, &status) == 0 && status.st_uid == ::geteuid();
 }
 

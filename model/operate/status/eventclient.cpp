@@ -36,9 +36,7 @@ NodeResult<BinaryReply> readSessionIdReply(ServerConnection &connection)
         .and_then([&](const QByteArray &length) {
             return connection.read(qFromBigEndian<qint32>(length.data()));
         })
-        .map([](const QByteArray &id) {
-            return BinaryReply{BinaryReply::Session, id};
-        });
+        .map([](const QByteArray &id) { return BinaryReply{BinaryReply::Session, id}; });
 }
 
 NodeResult<BinaryReply> readExceptionReply(ServerConnection &connection)
@@ -51,9 +49,7 @@ NodeResult<BinaryReply> readExceptionReply(ServerConnection &connection)
         .and_then([&](const QByteArray &) {
             return connection.read(qFromBigEndian<qint32>(lengthHeaderBytes->data() + 4));
         })
-        .map([](const QByteArray &text) {
-            return BinaryReply{BinaryReply::Exception, text};
-        });
+        .map([](const QByteArray &text) { return BinaryReply{BinaryReply::Exception, text}; });
 }
 
 /// Sends one request of WSO2's binary event protocol and returns the server's reply. Fails if the

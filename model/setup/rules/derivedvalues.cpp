@@ -81,22 +81,15 @@ QString deriveSparkSymbolicLink(const ClusterPlan &plan)
 /// setting.
 void forEachDerivedClusterSetting(const auto &visit)
 {
-    visit(
-        [](auto &plan) -> auto & { return plan.eventStore.zookeeperQuorum; },
-        deriveZooKeeperQuorum);
-    visit(
-        [](auto &plan) -> auto & { return plan.eventStore.hbaseMaster; }, deriveHbaseMaster);
-    visit(
-        [](auto &plan) -> auto & { return plan.eventStore.hdfs; }, deriveHdfsUrl);
-    visit(
-        [](auto &plan) -> auto & { return plan.eventStore.innoDb; }, hasRecordStoreOnMySql);
-    visit(
-        [](auto &plan) -> auto & { return plan.deploymentSync.autoCommitNodeId; },
-        deriveSvnCommitNode);
-    visit(
-        [](auto &plan) -> auto & { return plan.spark.masterCount; }, deriveSparkMasterCount);
-    visit(
-        [](auto &plan) -> auto & { return plan.spark.symbolicLink; }, deriveSparkSymbolicLink);
+    visit([](auto &plan) -> auto & { return plan.eventStore.zookeeperQuorum; },
+          deriveZooKeeperQuorum);
+    visit([](auto &plan) -> auto & { return plan.eventStore.hbaseMaster; }, deriveHbaseMaster);
+    visit([](auto &plan) -> auto & { return plan.eventStore.hdfs; }, deriveHdfsUrl);
+    visit([](auto &plan) -> auto & { return plan.eventStore.innoDb; }, hasRecordStoreOnMySql);
+    visit([](auto &plan) -> auto & { return plan.deploymentSync.autoCommitNodeId; },
+          deriveSvnCommitNode);
+    visit([](auto &plan) -> auto & { return plan.spark.masterCount; }, deriveSparkMasterCount);
+    visit([](auto &plan) -> auto & { return plan.spark.symbolicLink; }, deriveSparkSymbolicLink);
 }
 
 /// Calls `visit` for each node setting that has a computed default, such as the host name. `visit`

@@ -157,10 +157,7 @@ private slots:
 #endif
     }
 
-    void invalid_plan_file_fails_every_command_data()
-    {
-        addHostileFileRows();
-    }
+    void invalid_plan_file_fails_every_command_data() { addHostileFileRows(); }
     void invalid_plan_file_fails_every_command()
     {
         const QString plan = path(u"x.dasplan"_s);
@@ -176,10 +173,7 @@ private slots:
         }
     }
 
-    void invalid_secrets_file_is_a_usage_error_data()
-    {
-        addHostileFileRows();
-    }
+    void invalid_secrets_file_is_a_usage_error_data() { addHostileFileRows(); }
     void invalid_secrets_file_is_a_usage_error()
     {
         const QString secrets = path(u"secrets"_s);
@@ -332,10 +326,7 @@ private:
         kHostileFiles[file].create(path);
     }
 
-    QString path(const QString &name) const
-    {
-        return m_folder->filePath(name);
-    }
+    QString path(const QString &name) const { return m_folder->filePath(name); }
 
     /// Returns the command lines to try with the hostile file of the current row. All commands read
     /// a file with the same code. So the first file is tried with all of them, and the other files

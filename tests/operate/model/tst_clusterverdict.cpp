@@ -708,12 +708,11 @@ private:
                         cluster.addToNetwork(u"dashboard"_s, 1);
                         cluster.start(u"dashboard"_s);
                     });
-        addFaultRow("network partition",
-                    {u"receiver2 cluster.two-coordinators"_s, u"receiver2 member.left"_s,
-                     u"dashboard member.left"_s},
-                    [](LogCluster &cluster) {
-                        cluster.partitionNetwork({u"receiver2"_s, u"indexer1"_s});
-                    });
+        addFaultRow(
+            "network partition",
+            {u"receiver2 cluster.two-coordinators"_s, u"receiver2 member.left"_s,
+             u"dashboard member.left"_s},
+            [](LogCluster &cluster) { cluster.partitionNetwork({u"receiver2"_s, u"indexer1"_s}); });
         addFaultRow("node was killed", {u"indexer1 member.down"_s},
                     [](LogCluster &cluster) { cluster.kill(u"indexer1"_s); });
         addFaultRow("member that is not in the plan", {u"indexer1 member.stranger"_s},
@@ -843,9 +842,7 @@ private:
         addFaultRow(
             "both indexers dropped out",
             {u"indexer1 index.dropped"_s, u"indexer2 index.dropped"_s, u"indexer1 index.shards"_s},
-            [](LogCluster &cluster) {
-                cluster.logShardMapping({u"indexer1"_s, u"indexer2"_s});
-            });
+            [](LogCluster &cluster) { cluster.logShardMapping({u"indexer1"_s, u"indexer2"_s}); });
         addFaultRow("both indexers stopped", {u"indexer1 index.shards"_s}, [](LogCluster &cluster) {
             cluster.stop(u"indexer1"_s);
             cluster.stop(u"indexer2"_s);

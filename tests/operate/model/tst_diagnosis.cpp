@@ -132,9 +132,8 @@ private slots:
                      .failure = NodeFailure{u"timed out"_s, {}, true}},
                     {}};
         });
-        addRow("not installed", "stopped", "error node.not-installed", [](NodeState &node) {
-            node = {{.node = node.node, .observedAt = kNow}, {}};
-        });
+        addRow("not installed", "stopped", "error node.not-installed",
+               [](NodeState &node) { node = {{.node = node.node, .observedAt = kNow}, {}}; });
         addRow("new process, old log", "starting", "warning start.unfinished", [](NodeState &node) {
             node.serverUptimeSeconds = 20;
             node.openPorts->clear();

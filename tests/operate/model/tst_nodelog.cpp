@@ -398,10 +398,7 @@ private slots:
     }
 
 private:
-    QString pathInFolder(const QString &name) const
-    {
-        return m_folder->filePath(name);
-    }
+    QString pathInFolder(const QString &name) const { return m_folder->filePath(name); }
 
     void writeLogFile(const QString &name, const QByteArray &bytes) const
     {

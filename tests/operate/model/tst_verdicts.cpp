@@ -179,15 +179,15 @@ void addIncidentsOfServices()
                 });
     addIncident("HBase master", "ok unknown unknown unknown ok", "error service.hbase-master",
                 [](ObservedCluster &cluster) { cluster.stop(ServiceKind::HBaseMaster); });
-    addIncident(
-        "another outage revives no error", "ok unknown unknown unknown ok",
-        "error service.hdfs, warning events.not-processed, warning log.errors",
-        [](ObservedCluster &cluster) {
-            for (const char *message : {"Error processing event.", "Unknown", "Unknown", "Unknown"})
-                cluster.log("receiver1", "B", message);
-            cluster.logs.advanceClock(1min);
-            cluster.stop(ServiceKind::Hdfs);
-        });
+    addIncident("another outage revives no error", "ok unknown unknown unknown ok",
+                "error service.hdfs, warning events.not-processed, warning log.errors",
+                [](ObservedCluster &cluster) {
+                    for (const char *message :
+                         {"Error processing event.", "Unknown", "Unknown", "Unknown"})
+                        cluster.log("receiver1", "B", message);
+                    cluster.logs.advanceClock(1min);
+                    cluster.stop(ServiceKind::Hdfs);
+                });
     addIncident("one ZooKeeper server", "ok ok ok ok ok", "error service.zookeeper",
                 [](ObservedCluster &cluster) { cluster.stop(ServiceKind::ZooKeeper); });
     addIncident("all of ZooKeeper", "ok failing failing failing ok", "error service.zookeeper",
@@ -235,11 +235,10 @@ void addIncidentsOfNodes()
     addIncident("none", "ok ok ok ok ok", "", [](ObservedCluster &) {});
     addIncident("failed start", "ok ok ok ok failing", "error start.aborted",
                 [](ObservedCluster &cluster) { cluster.failStartOfDashboard(); });
-    addIncident("no indexer", "ok ok failing ok ok",
-                "error start.stopped +index.shards, error start.stopped",
-                [](ObservedCluster &cluster) {
-                    cluster.stoppedNodes = {u"indexer1"_s, u"indexer2"_s};
-                });
+    addIncident(
+        "no indexer", "ok ok failing ok ok",
+        "error start.stopped +index.shards, error start.stopped",
+        [](ObservedCluster &cluster) { cluster.stoppedNodes = {u"indexer1"_s, u"indexer2"_s}; });
     addIncident("killed receiver", "ok ok ok ok ok", "error start.stopped, warning events.failover",
                 [](ObservedCluster &cluster) {
                     cluster.logs.kill(u"receiver1"_s);

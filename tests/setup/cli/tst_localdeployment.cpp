@@ -380,7 +380,7 @@ private slots:
             home(u"receiver1"_s) + u"/repository/conf/datasources/master-datasources.xml"_s;
         QVERIFY(QFile::setPermissions(datasources, kPrivateFileMode));
         QCOMPARE(runDeploy().exitCode, int(ExitDone));
-        struct stat status {};
+        struct stat status{};
         const std::string name =
             QFile::encodeName(home(u"receiver1"_s) + u"/das-setup-backup"_s).toStdString();
         QCOMPARE(::stat(name.c_str(), &status), 0);
@@ -403,7 +403,7 @@ private slots:
         QCOMPARE(::chown(name.c_str(), 1234, 1235), 0);
         QCOMPARE(::chmod(name.c_str(), 0640), 0);
         QCOMPARE(runDeploy().exitCode, int(ExitDone));
-        struct stat status {};
+        struct stat status{};
         QCOMPARE(::stat(name.c_str(), &status), 0);
         QCOMPARE(status.st_uid, 1234U);
         QCOMPARE(status.st_gid, 1235U);
@@ -425,7 +425,7 @@ private slots:
     void password_files_get_mode_0600_and_restore_reverts_it()
     {
         const auto fileMode = [this](const QString &path) {
-            struct stat status {};
+            struct stat status{};
             const QString file = home(u"receiver1"_s) + u"/repository/conf/"_s + path;
             return ::stat(qPrintable(file), &status) == 0 ? status.st_mode & 07777U : 0;
         };

@@ -33,7 +33,7 @@ const QString kSvnPassword = u"svn-Passw0rd"_s;
 
 unsigned fileMode(const QString &path)
 {
-    struct stat status {};
+    struct stat status{};
     return ::stat(qPrintable(path), &status) == 0 ? status.st_mode & 07777U : 0;
 }
 

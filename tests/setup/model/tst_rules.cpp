@@ -664,12 +664,10 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.eventStore.dfsDataDir = u"dfs/data"_s; });
     addRow("warning hosts.unlisted hosts/hbase3",
            [](ClusterPlan &plan) { plan.eventStore.zookeeperQuorum.last() = u"hbase3"_s; });
-    addRow("error hosts.name.invalid hosts/a b", [](ClusterPlan &plan) {
-        plan.hosts.append({u"a b"_s, u"10.0.0.1"_s});
-    });
-    addRow("error hosts.name.duplicate hosts/hbase1.example.com", [](ClusterPlan &plan) {
-        plan.hosts.append({plan.hosts.first().name, u"10.0.0.1"_s});
-    });
+    addRow("error hosts.name.invalid hosts/a b",
+           [](ClusterPlan &plan) { plan.hosts.append({u"a b"_s, u"10.0.0.1"_s}); });
+    addRow("error hosts.name.duplicate hosts/hbase1.example.com",
+           [](ClusterPlan &plan) { plan.hosts.append({plan.hosts.first().name, u"10.0.0.1"_s}); });
     addRow("error hosts.address.invalid hosts/hbase1.example.com",
            [](ClusterPlan &plan) { plan.hosts.first().address = u"192.0.2"_s; });
     addRow("error hosts.address.loopback hosts/hbase1.example.com",

@@ -203,9 +203,8 @@ void TestEventStorePage::hosts_table_shows_the_services_of_each_host()
 void TestEventStorePage::missing_host_name_or_address_is_reported()
 {
     PageFixture fixture;
-    fixture.session.update(u"x"_s, [](ClusterPlan &plan) {
-        plan.hosts = {{u"master1"_s, QString()}, HostEntry()};
-    });
+    fixture.session.update(
+        u"x"_s, [](ClusterPlan &plan) { plan.hosts = {{u"master1"_s, QString()}, HostEntry()}; });
     fixture.session.revealMissingValueIssues();
     QStringList messages;
     for (const Issue &issue : fixture.session.issuesForSettings({u"hosts"_s}))

@@ -171,10 +171,7 @@ private slots:
         QComboBox *comboBox = row->addComboBox(
             {.fieldKey = u"eventStore/kind"_s,
              .objectName = u"storeChoice"_s,
-             .choices =
-                 [](const ClusterPlan &) {
-                     return QStringList{u"HBase"_s, u"MySQL"_s};
-                 },
+             .choices = [](const ClusterPlan &) { return QStringList{u"HBase"_s, u"MySQL"_s}; },
              .read = [](const ClusterPlan &plan) { return static_cast<int>(plan.eventStore.kind); },
              .write =
                  [](ClusterPlan &plan, int value) {

@@ -64,9 +64,8 @@ void TestNodeTableModel::model_follows_plan_changes_and_undo_data()
     addCase("all gone", [](ClusterPlan &plan) { plan.nodes.clear(); });
     addCase("moved down", [](ClusterPlan &plan) { moveRowsOneStep(plan, {0, 1}, 1); });
     addCase("moved far", [](ClusterPlan &plan) { plan.nodes.move(6, 0); });
-    addCase("values", [](ClusterPlan &plan) {
-        setCells(plan, {1, 2}, NodeColumn::Port, u"4003"_s);
-    });
+    addCase("values",
+            [](ClusterPlan &plan) { setCells(plan, {1, 2}, NodeColumn::Port, u"4003"_s); });
     addCase("fewer and other nodes", [](ClusterPlan &plan) { plan.nodes = {{}, {}}; });
 }
 
@@ -196,10 +195,8 @@ void TestNodeTableModel::bulk_edits_fill_and_increment_cells_data()
             [](ClusterPlan &editedPlan) { duplicateRows(editedPlan, nullptr, {0}); }, Id,
             {u"receiver1"_s, u"receiver3"_s, u"receiver2"_s});
     addCase("rows at the edge stay",
-            [](ClusterPlan &editedPlan) {
-                moveRowsOneStep(editedPlan, {0, 2}, -1);
-            },
-            Id, {u"receiver1"_s, u"analyzer1"_s, u"receiver2"_s});
+            [](ClusterPlan &editedPlan) { moveRowsOneStep(editedPlan, {0, 2}, -1); }, Id,
+            {u"receiver1"_s, u"analyzer1"_s, u"receiver2"_s});
 }
 
 void TestNodeTableModel::bulk_edits_fill_and_increment_cells()

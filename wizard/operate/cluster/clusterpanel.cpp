@@ -110,9 +110,8 @@ QWidget *ClusterPanel::createNodeButtons()
     const auto newCommandButton = [this](HostOperation kind, const QString &text,
                                          const QString &name) {
         QPushButton *button = newButton(text, name);
-        connect(button, &QPushButton::clicked, this, [this, kind] {
-            emit commandRequested({kind, m_shownNodeId});
-        });
+        connect(button, &QPushButton::clicked, this,
+                [this, kind] { emit commandRequested({kind, m_shownNodeId}); });
         return button;
     };
     m_startButton = newCommandButton(HostOperation::Start, tr("&Start"), u"startServerButton"_s);

@@ -91,7 +91,7 @@ void ChangeTreeModel::applySearch()
 
 void ChangeTreeModel::setParentPointersRecursively(Row &row)
 {
-    for (int siblingIndex = 0; Row & child : row.children) {
+    for (int siblingIndex = 0; Row &child : row.children) {
         child.parentRow = &row;
         child.siblingIndex = siblingIndex++;
         setParentPointersRecursively(child);
