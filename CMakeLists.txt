@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(das-setup VERSION 1.0.0 LANGUAGES CXX
         DESCRIPTION "Sets up clusters of WSO2 DAS and EI Analytics")
 set(DAS_RELEASE_DATE 2027-01-05)
@@ -8,10 +8,12 @@ option(BUILD_TESTING "Build the tests" ON)
 option(DAS_FUZZ "Build the fuzz targets, too; the compiler must be clang" OFF)
 set(DAS_SANITIZE "" CACHE STRING "Sanitizers to build with, such as address,undefined")
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # The project has no modules, and CMake leaves scanned sources out of a unity build.
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
+include(packaging/compiler.cmake)
 
 # Each object of a unity build instantiates the same templates of Qt again, which takes seconds. So each library is compiled as one
 # object. A very large target overrides this with its own UNITY_BUILD_BATCH_SIZE.

@@ -4,7 +4,7 @@
 set -eu
 cd "$(dirname "$0")/.."
 . packaging/prepare.sh
-install_missing packaging/packages-build packaging/packages-test packaging/packages-check packaging/packages-cluster
+prepare_build packaging/packages-test packaging/packages-check packaging/packages-cluster
 export DAS_REQUIRE_SERVERS=1 # The servers are installed now, so a missing server is a failure.
 
 # Checks the format of the C++ sources, and lints the shell scripts.

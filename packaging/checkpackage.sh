@@ -1,5 +1,6 @@
 #!/bin/sh
-# Lints the packages in build/release/packages, their programs, their desktop files, man pages and completions.
+# Lints the packages in build/release/packages, their programs, their desktop files, man pages and completions. It also
+# runs the programs with the C++ libraries of this Debian release.
 # Usage: sh packaging/checkpackage.sh
 set -eu
 cd "$(dirname "$0")/.."
@@ -22,6 +23,26 @@ hardening-check --nocfprotection build/release/app/das-setup build/release/app/d
 # The _FORTIFY_SOURCE check is skipped for das-sql. The compiler proves its only buffer access safe, so it emits no
 # fortified calls.
 hardening-check --nocfprotection --nofortify build/release/libexec/das-setup/das-sql
+
+# The programs must work with Debian's own C++ libraries, although this computer may also have those of a newer GCC. The links lead to
+# the packages' files, because ldconfig points the usual links to the newest version in a folder.
+folder=$(mktemp -d)
+trap 'rm -r "$folder"' EXIT
+for package in build/release/packages/*.deb; do
+    dpkg-deb --extract "$package" "$folder"
+done
+architecture=$(dpkg --print-architecture)
+ln -s "$(dpkg -L "libstdc++6:$architecture" | grep '/libstdc++\.so\.6\.[0-9.]*$')" "$folder/libstdc++.so.6"
+ln -s "$(dpkg -L "libgcc-s1:$architecture" | grep '/libgcc_s\.so\.1$')" "$folder/libgcc_s.so.1"
+with_debians_libraries() {
+    env -i LD_LIBRARY_PATH="$folder" PATH="$folder/usr/bin:/usr/bin:/bin" HOME="$folder" LC_ALL=C.UTF-8 QT_QPA_PLATFORM=offscreen "$@"
+}
+with_debians_libraries sh packaging/clean/commandline.sh
+with_debians_libraries das-setup-wizard "$folder/sample/sample.dasplan" --screenshots "$folder/pages"
+test "$(find "$folder/pages" -name '*.png' -size +4k | wc -l)" -ge 8
+if with_debians_libraries ldd "$folder/usr/libexec/das-setup/das-sql" 2>&1 | grep 'not found'; then
+    exit 1
+fi
 
 desktop-file-validate packaging/desktop/*.desktop
 appstreamcli validate --no-net --strict --pedantic build/release/packaging/*.metainfo.xml

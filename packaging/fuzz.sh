@@ -4,6 +4,8 @@
 # Usage: sh packaging/fuzz.sh [SECONDS [TARGET...]]. By default, every target runs for at most 10 seconds.
 set -eu
 cd "$(dirname "$0")/.."
+. packaging/prepare.sh
+prepare_build packaging/packages-test packaging/packages-check
 seconds=${1:-10}
 [ $# -eq 0 ] || shift
 if [ $# -eq 0 ]; then

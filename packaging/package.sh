@@ -4,7 +4,7 @@
 set -eu
 cd "$(dirname "$0")/.."
 . packaging/prepare.sh
-install_missing packaging/packages-build packaging/packages-deb
+prepare_build packaging/packages-deb
 
 # The packages must contain the Java helper, which a build without a JDK omits.
 configure_release javac

@@ -1,6 +1,7 @@
 #!/bin/sh
 # Defines the functions that prepare a build, and fits it to this computer. The other scripts in this folder source this file.
 . packaging/apt.sh
+. packaging/buildtools.sh
 . packaging/resources.sh
 
 # These settings let ccache work with precompiled headers. It reuses its results only in a checkout with the same path, because the
@@ -50,18 +51,25 @@ disable_unwritable_cache() {
     fi
 }
 
+# prepare_build FILE...: installs the packages of the build and those that the files list, and provides GCC and CMake. The tools are
+# downloaded last, because micromamba needs the package ca-certificates.
+prepare_build() {
+    check_build_tools
+    install_missing packaging/packages-build "$@"
+    use_build_tools
+}
+
 # configure_release PROGRAMS: configures the release build. Exits with a list of what is missing if a build tool, a library
 # or one of the space-separated PROGRAMS is not installed. dependencies.cmake lists the missing libraries.
 configure_release() {
     disable_unwritable_cache
-    missing=
-    case $(cmake --version 2>/dev/null) in
-    '' | *'version 2.'* | *'version 3.'[0-9].* | *'version 3.1'[0-9].* | *'version 3.2'[0-4].*) missing=" cmake (3.25 or later)" ;;
-    esac
-    compiler=${CXX:-c++}
-    missing=$missing$(missing_programs ninja "${compiler%% *}")
+    # CMake keeps the compiler of a build folder, so a folder with an older one is configured anew.
+    configured_compiler=$(awk -F = '/^CMAKE_CXX_COMPILER:/ { print $2 }' build/release/CMakeCache.txt 2>/dev/null) || true
+    fresh=
+    [ -z "$configured_compiler" ] || is_new_compiler "$configured_compiler" || fresh=--fresh
+    missing=$(missing_programs ninja)
     is_configured=false
-    if [ -z "$missing" ] && cmake --preset release; then
+    if [ -z "$missing" ] && cmake --preset release $fresh; then
         is_configured=true
     fi
     # shellcheck disable=SC2086 # The list must be split into words.

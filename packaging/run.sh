@@ -7,7 +7,7 @@
 set -eu
 cd "$(dirname "$0")/.."
 . packaging/prepare.sh
-install_missing packaging/packages-build packaging/packages-sandbox
+prepare_build packaging/packages-sandbox
 
 configure_release ''
 cmake --build --preset release --target das-setup das-setup-wizard

@@ -6,7 +6,7 @@
 set -eu
 cd "$(dirname "$0")/.."
 . packaging/prepare.sh
-install_missing packaging/packages-build packaging/packages-test
+prepare_build packaging/packages-test
 if $has_all_packages; then
     export DAS_REQUIRE_SERVERS=1 # The servers are installed now, so a missing server is a failure.
 fi

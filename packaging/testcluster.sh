@@ -9,7 +9,7 @@ print_requirements
 check_requirements
 
 . packaging/prepare.sh
-install_missing packaging/packages-build packaging/packages-cluster
+prepare_build packaging/packages-cluster
 [ $# -gt 0 ] || set -- seven
 target=das-setup
 case $1 in first-hour | pictures) target="$target operate_slow_tests" ;; esac

@@ -115,8 +115,8 @@ das_add_model_library(output
 target_link_libraries(das_output
     PUBLIC das_support das_plan das_profile das_pack das_change das_prerequisites
     PRIVATE das_rules das_drawing das_keys das_records das_document das_resources)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 15)
-    # The diff library dtl 1.20 has an error in a template function that is never called. GCC reports it since version 15.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    # The diff library dtl 1.20 has an error in a template function that is never called.
     target_compile_options(das_output PRIVATE -Wno-template-body)
 endif()
 

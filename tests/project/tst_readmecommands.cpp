@@ -49,13 +49,15 @@ public:
     {
         test::runProgram(u"cp"_s,
                          {u"-R"_s, test::projectRootFolder() + u"/packaging"_s, m_folder.path()});
-        linkPrograms(u"awk cat df dirname env grep ln mkdir mktemp nproc paste rm sleep true"_s);
+        linkPrograms(u"awk cat chmod cp df dirname env grep ln mkdir mktemp nproc paste rm sleep "
+                     "sort touch true"_s);
         for (const QString &name :
-             u"bash c++ dash mariadb-install-db mariadbd my_print_defaults ninja openssl patch "
+             u"bash dash mariadb-install-db mariadbd my_print_defaults ninja openssl patch "
              "python3 sh svnadmin svnserve unzip xmllint zip"_s.split(u' '))
             installStubProgram(name, {});
         installStubProgram(u"ctest"_s, "echo \"Servers required: ${DAS_REQUIRE_SERVERS:-no}\"");
-        installStubProgram(u"cmake"_s, "echo cmake version 3.25.1 with $CMAKE_BUILD_PARALLEL_LEVEL "
+        installStubProgram(u"c++"_s, "echo 16");
+        installStubProgram(u"cmake"_s, "echo cmake version 4.4.0 with $CMAKE_BUILD_PARALLEL_LEVEL "
                                        "jobs${CCACHE_DISABLE:+ and no cache}");
         installStubProgram(u"../build/release/app/das-setup-wizard"_s, "echo \"window($*)\"");
     }
@@ -83,6 +85,16 @@ public:
         QVERIFY(QFile::remove(path(u"bin/"_s + name)));
     }
 
+    /// Adds a stub for micromamba. The stubs that it "downloads" have the required versions.
+    void installMicromamba() const
+    {
+        write(u"channel/g++"_s, "#!/bin/sh\necho 16.2.0\n");
+        write(u"channel/cmake"_s, "#!/bin/sh\necho cmake version 4.4.4 with $CXX: $*\n");
+        write(u"channel/ctest"_s, "#!/bin/sh\necho downloaded ctest\n");
+        installStubProgram(u"micromamba"_s, "while [ $1 != --prefix ]; do shift; done\n"
+                                            "mkdir -p $2 && cp -R channel $2/bin");
+    }
+
     /// Adds the real programs with the space-separated `names` to the PATH.
     void linkPrograms(const QString &names) const
     {
@@ -97,11 +109,12 @@ public:
     {
         process.setProcessChannelMode(QProcess::MergedChannels);
         process.setChildProcessModifier([] { ::setsid(); });
-        process.start(u"env"_s, QStringList{u"-i"_s, u"PATH="_s + path(u"bin"_s), u"DISPLAY=:0"_s,
-                                            u"TMPDIR="_s + m_folder.path(),
-                                            u"APT_CONFIG="_s + path(u"apt.conf"_s),
-                                            u"DPKG_ROOT="_s + path(u"root"_s)} +
-                                    variables + command);
+        process.start(u"env"_s,
+                      QStringList{u"-i"_s, u"PATH="_s + path(u"bin"_s), u"DISPLAY=:0"_s,
+                                  u"TMPDIR="_s + m_folder.path(), u"HOME="_s + path(u"home"_s),
+                                  u"APT_CONFIG="_s + path(u"apt.conf"_s),
+                                  u"DPKG_ROOT="_s + path(u"root"_s)} +
+                          variables + command);
     }
 
     QStringList commandOf(const QString &script) const
@@ -232,25 +245,91 @@ private slots:
         QVERIFY2(!output.contains("not found"_L1), qPrintable(output));
     }
 
+    void old_tools_are_named_before_anything_is_installed_data()
+    {
+        QTest::addColumn<QString>("program");
+        QTest::addColumn<QByteArray>("stub");
+        QTest::addColumn<QString>("list");
+        const QString gcc = u"tools:\n  GCC 16 or later, as c++ or in the variable CXX\nPut"_s;
+        const QString cmake = u"tools:\n  CMake 4.4 or later\nPut"_s;
+        QTest::newRow("GCC 9") << u"c++"_s << "echo 9"_ba << gcc;
+        QTest::newRow("GCC 15") << u"c++"_s << "echo 15.2.0"_ba << gcc;
+        QTest::newRow("no compiler") << u"c++"_s << "exit 127"_ba << gcc;
+        QTest::newRow("CMake 3.31") << u"cmake"_s << "echo cmake version 3.31.6"_ba << cmake;
+        QTest::newRow("CMake 4.3") << u"cmake"_s << "echo cmake version 4.3.9"_ba << cmake;
+        QTest::newRow("no CMake") << u"cmake"_s << "exit 127"_ba << cmake;
+    }
+    void old_tools_are_named_before_anything_is_installed()
+    {
+        NEEDS_APT();
+        QFETCH(const QString, program);
+        QFETCH(const QByteArray, stub);
+        QFETCH(const QString, list);
+        const SimulatedDebian system;
+        system.installStubProgram(program, stub);
+        for (const QString &script : {u"run.sh"_s, u"test.sh"_s, u"package.sh"_s}) {
+            const CommandResult result = system.run(script);
+            VERIFY_OUTPUT(result, 1, list);
+            VERIFY_OUTPUT(result, 1, u"micromamba"_s);
+        }
+        QCOMPARE(system.installedPackages(), QString());
+    }
+
+    void new_tools_are_not_downloaded()
+    {
+        const SimulatedSystem system;
+        system.installMicromamba();
+        system.installStubProgram(u"cmake"_s, "echo cmake version 4.10.0");
+        const auto [exitCode, output] = system.run(u"run.sh"_s);
+        QVERIFY2(exitCode == 0 && !output.contains("micromamba"_L1), qPrintable(output));
+    }
+
+    void old_tools_are_replaced_by_one_download()
+    {
+        const SimulatedSystem system;
+        system.installStubProgram(u"c++"_s, "echo 12");
+        system.installStubProgram(u"micromamba"_s, "exit 1");
+        const CommandResult failed = system.run(u"run.sh"_s);
+        VERIFY_OUTPUT(failed, 1, u"could not be downloaded"_s);
+
+        system.installMicromamba();
+        const CommandResult first = system.run(u"run.sh"_s);
+        VERIFY_OUTPUT(first, 0, u"gcc-16-cmake-4.4/bin/c++: --build"_s);
+
+        system.removeStubProgram(u"micromamba"_s);
+        const CommandResult second = system.run(u"test.sh"_s);
+        VERIFY_OUTPUT(second, 0, u"downloaded ctest"_s);
+    }
+
+    void build_folder_of_an_old_compiler_is_configured_anew()
+    {
+        const SimulatedSystem system;
+        system.write(u"build/release/CMakeCache.txt"_s, "CMAKE_CXX_COMPILER:FILEPATH=g++\n");
+        system.installStubProgram(u"g++"_s, "echo 12");
+        const CommandResult old = system.run(u"run.sh"_s);
+        VERIFY_OUTPUT(old, 0, u"cmake --preset release --fresh\n"_s);
+        system.installStubProgram(u"g++"_s, "echo 16");
+        const CommandResult current = system.run(u"run.sh"_s);
+        VERIFY_OUTPUT(current, 0, u"cmake --preset release\n"_s);
+    }
+
     void missing_programs_are_listed_before_the_build_data()
     {
         QTest::addColumn<QString>("script");
-        QTest::addColumn<QString>("program");
-        QTest::newRow("run.sh") << u"run.sh"_s << u"c++"_s;
-        QTest::newRow("test.sh") << u"test.sh"_s << u"xmllint"_s;
+        QTest::addColumn<QString>("programs");
+        QTest::newRow("run.sh") << u"run.sh"_s << u"ninja"_s;
+        QTest::newRow("test.sh") << u"test.sh"_s << u"ninja xmllint"_s;
     }
     void missing_programs_are_listed_before_the_build()
     {
         QFETCH(const QString, script);
-        QFETCH(const QString, program);
+        QFETCH(const QString, programs);
         const SimulatedSystem system;
-        system.installStubProgram(u"cmake"_s, "echo cmake version 3.22.1");
-        system.removeStubProgram(u"ninja"_s);
-        system.removeStubProgram(program);
+        for (const QString &program : programs.split(u' '))
+            system.removeStubProgram(program);
         const auto [exitCode, output] = system.run(script);
         QCOMPARE(exitCode, 1);
-        QVERIFY2(output.contains(u"again: cmake (3.25 or later) ninja %1\n"_s.arg(program)),
-                 qPrintable(output));
+        QVERIFY2(output.contains(u"again: %1\n"_s.arg(programs)), qPrintable(output));
         QVERIFY2(output.contains("portable archive"_L1), qPrintable(output));
         QVERIFY2(!output.contains("--build"_L1) && !output.contains("not found"_L1),
                  qPrintable(output));
@@ -259,7 +338,7 @@ private slots:
     void portable_archive_is_suggested_if_a_library_is_missing()
     {
         const SimulatedSystem system;
-        system.installStubProgram(u"cmake"_s, "echo cmake version 4.1.0; [ $1 != --preset ]");
+        system.installStubProgram(u"cmake"_s, "echo cmake version 4.4.0; [ $1 != --preset ]");
         const auto [exitCode, output] = system.run(u"run.sh"_s);
         QCOMPARE(exitCode, 1);
         QVERIFY2(output.contains("portable archive"_L1) && !output.contains("--build"_L1),
@@ -326,7 +405,7 @@ private slots:
         NEEDS_APT();
         SimulatedDebian system;
         system.installUsersPackage(u"libmysqlclient-dev"_s);
-        system.installStubProgram(u"cmake"_s, "echo cmake version 4.1.0; [ $1 != --preset ]");
+        system.installStubProgram(u"cmake"_s, "echo cmake version 4.4.0; [ $1 != --preset ]");
         const CommandResult result = system.run(u"run.sh"_s);
         VERIFY_OUTPUT(result, 1, u"library would remove libmysqlclient-dev\nIf you can"_s);
         VERIFY_OUTPUT(result, 1, u"portable archive"_s);
@@ -382,8 +461,7 @@ private slots:
         system.linkPrograms(u"ccache"_s);
         const CommandResult readOnly = system.run(u"run.sh"_s, {u"HOME=/proc"_s});
         VERIFY_OUTPUT(readOnly, 0, u"jobs and no cache\n"_s);
-        const CommandResult writable =
-            system.run(u"run.sh"_s, {u"HOME="_s + system.path(u"home"_s)});
+        const CommandResult writable = system.run(u"run.sh"_s);
         VERIFY_OUTPUT(writable, 0, u"jobs\n"_s);
     }
 
