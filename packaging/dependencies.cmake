@@ -43,8 +43,6 @@ endif()
 # These libraries are found by their files, because not every system has a CMake or pkg-config file for them.
 find_path(DTL_INCLUDE_DIR dtl/dtl.hpp)
 das_require("dtl, the diff template library" DTL_INCLUDE_DIR)
-find_path(EXPECTED_INCLUDE_DIR tl/expected.hpp)
-das_require("tl::expected" EXPECTED_INCLUDE_DIR)
 find_path(MUSTACHE_INCLUDE_DIR kainjow/mustache.hpp)
 das_require("Kainjow Mustache" MUSTACHE_INCLUDE_DIR)
 find_path(ZOOKEEPER_INCLUDE_DIR zookeeper/zookeeper.h)

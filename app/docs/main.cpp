@@ -92,7 +92,7 @@ Result<> writeDocument(const FileFromTemplate &document, const QString &template
     const Result<QByteArray> templateBytes =
         readFile(templateFolder + u'/' + document.templateName);
     if (!templateBytes)
-        return tl::unexpected(templateBytes.error());
+        return std::unexpected(templateBytes.error());
     QString content = QString::fromUtf8(*templateBytes);
     for (const auto &[name, text] : document.textByPlaceholder.asKeyValueRange()) {
         // Drop the text's final line break, because the template has one after the placeholder.

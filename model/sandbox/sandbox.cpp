@@ -140,7 +140,7 @@ Result<> Sandbox::createPlan()
     const Result<QString> pack = m_options.pack.isEmpty()
                                      ? writeSamplePack(m_options.folder, kSamplePackFileName)
                                      : QFileInfo(m_options.pack).absoluteFilePath();
-    return pack.and_then(profileOfSandboxPack).map([&](const ProductProfile *profile) {
+    return pack.and_then(profileOfSandboxPack).transform([&](const ProductProfile *profile) {
         m_input.profile = profile;
         m_input.plan = sandboxPlan(*profile, *pack, m_options.folder);
         m_input.source = *pack;
@@ -154,7 +154,7 @@ Result<> Sandbox::readPlan()
             return planFromJson(json, m_input.planFile);
         });
     if (!plan)
-        return tl::unexpected(plan.error());
+        return std::unexpected(plan.error());
     m_input.plan = *plan;
     m_input.source = QDir(m_options.folder).absoluteFilePath(plan->source);
     m_input.profile = profileById(plan->product);
@@ -175,7 +175,7 @@ Result<> Sandbox::addMissingJarsToPlan()
     const Result<std::unique_ptr<PackSource>> pack =
         openPackOfProduct(*m_input.profile, m_input.source);
     if (!pack)
-        return tl::unexpected(pack.error());
+        return std::unexpected(pack.error());
     m_packContainsServer = hasServerStartupJars(**pack);
     if (!m_packContainsServer)
         return {};
@@ -187,7 +187,7 @@ Result<> Sandbox::addMissingJarsToPlan()
     const auto shouldContinue = [this](int /*count*/) { return !m_options.isCancelled(); };
     for (const Result<QString> &path : downloadJars(jars, shouldContinue)) {
         if (!path)
-            return tl::unexpected(path.error());
+            return std::unexpected(path.error());
         addJarToPlan(m_input.plan, *path);
     }
     return {};
@@ -240,13 +240,13 @@ Result<> Sandbox::createDatabases()
 {
     m_options.reportStep(Text::tr("Creating the databases..."));
     if (m_packContainsServer)
-        return prepareDatabases(m_input, m_options.isCancelled).map([](const PreparedDatabases &) {
-        });
+        return prepareDatabases(m_input, m_options.isCancelled)
+            .transform([](const PreparedDatabases &) {});
     // This product pack contains no real server (DAS Setup's built-in demo pack is an example). It
     // has no SQL scripts for the tables either, so create only empty databases.
     return createMissingDatabases({m_input.plan, m_input.profile, m_input.secrets},
                                   std::chrono::minutes(1), m_options.isCancelled)
-        .map([](const QStringList &) {});
+        .transform([](const QStringList &) {});
 }
 
 Result<> Sandbox::unpackInstallationFolders()

@@ -33,7 +33,7 @@ MARIADB_PLUGINS = ["caching_sha2_password.so", "client_ed25519.so", "sha256_pass
 FONTS = ["DejaVuSans.ttf", "SourceCodePro-Bold.ttf", "SourceCodePro-Regular.ttf"]
 # These conda-forge packages are header-only libraries. Their code is compiled into the programs, although none of their files is
 # shipped.
-HEADER_ONLY_PACKAGES = ["cli11", "cpp-expected", "rapidjson"]
+HEADER_ONLY_PACKAGES = ["cli11", "rapidjson"]
 # portable.sh copies libraries from these Debian packages into the toolchain.
 DEBIAN_PACKAGES = {"libdtl-dev": "BSD-3-Clause", "libkainjow-mustache-dev": "BSL-1.0", "libqt6keychain1": "BSD-3-Clause",
                    "libzookeeper-mt-dev": "Apache-2.0"}

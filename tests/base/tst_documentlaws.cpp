@@ -70,11 +70,11 @@ Result<SourceText> applyAndVerifyEdit(DocumentKind kind, const SourceText &sourc
 {
     const Result<QString> originalValue = currentValue(kind, source, op);
     if (!originalValue)
-        return tl::unexpected(originalValue.error());
+        return std::unexpected(originalValue.error());
     op.value = *originalValue;
     const Result<QList<TextEdit>> noOpEdits = planEdit(kind, source, op);
     if (!noOpEdits)
-        return tl::unexpected(noOpEdits.error());
+        return std::unexpected(noOpEdits.error());
     if (!noOpEdits->isEmpty())
         return fail(u"the present value is set again: "_s + op.location);
     op.value = kNewValue;

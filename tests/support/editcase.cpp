@@ -117,7 +117,7 @@ Result<EditCase> readEditCase(const QString &path)
 {
     const Result<QByteArray> bytes = readFile(path);
     if (!bytes)
-        return tl::unexpected(bytes.error());
+        return std::unexpected(bytes.error());
     EditCaseReader reader;
     QStringList lines = QString::fromUtf8(*bytes).split(u'\n');
     lines.removeLast();
@@ -153,7 +153,7 @@ Result<SourceText> applyEditOperations(DocumentKind kind, const SourceText &sour
     for (const EditOp &op : ops) {
         const Result<QList<TextEdit>> edits = planEdit(kind, *text, op);
         if (!edits)
-            return tl::unexpected(edits.error());
+            return std::unexpected(edits.error());
         text = text->withEdits(*edits);
         if (!text)
             return text;

@@ -194,7 +194,7 @@ EditVerification applyAndVerifyEdit(DocumentKind kind, const SourceText &source,
 {
     const Result<QList<TextEdit>> edits = planEdit(kind, source, op);
     if (!edits)
-        return {tl::unexpected(edits.error()), {}};
+        return {std::unexpected(edits.error()), {}};
     const Result<SourceText> edited = source.withEdits(*edits);
     if (!edited)
         return {edited, u"what is planned cannot be made: "_s + edited.error().message};

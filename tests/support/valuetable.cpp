@@ -87,7 +87,7 @@ Result<QStringList> valuesAtXmlPath(const QDomDocument &xml, const QString &path
 {
     const Result<QList<XmlPathStep>> pathSteps = parsePath(path);
     if (!pathSteps)
-        return tl::unexpected(pathSteps.error());
+        return std::unexpected(pathSteps.error());
     QList<QDomNode> matchedNodes{xml};
     for (const XmlPathStep &step : *pathSteps) {
         QList<QDomNode> nextLevelNodes;
@@ -178,7 +178,7 @@ Result<QStringList> javaArgumentsFromStartScript(const QByteArray &launcherScrip
     environment.insert(u"JAVA_HOME"_s, home.path());
     const Result<QByteArray> output = runShell({script}, environment);
     if (!output)
-        return tl::unexpected(output.error());
+        return std::unexpected(output.error());
     return QString::fromUtf8(*output).split(u'\n', Qt::SkipEmptyParts);
 }
 
@@ -187,7 +187,7 @@ Result<QStringList> javaOptionValuesFromStartScript(const QByteArray &launcherSc
 {
     const Result<QStringList> arguments = javaArgumentsFromStartScript(launcherScript);
     if (!arguments)
-        return tl::unexpected(arguments.error());
+        return std::unexpected(arguments.error());
     QStringList values;
     for (const QString &argument : *arguments) {
         if (argument.startsWith(option + u'='))
@@ -233,7 +233,7 @@ Result<QStringList> settingValuesInFile(const QString &file, const QByteArray &b
     }
     const Result<QDomDocument> xml = parseXml(file, bytes);
     if (!xml)
-        return tl::unexpected(xml.error());
+        return std::unexpected(xml.error());
     return valuesAtXmlPath(*xml, place);
 }
 
@@ -241,7 +241,7 @@ Result<> checkSyntax(const QString &file, const QByteArray &bytes)
 {
     if (file.endsWith(u".xml"_s)) {
         const Result<QDomDocument> xml = parseXml(file, bytes);
-        return xml ? Result<>() : tl::unexpected(xml.error());
+        return xml ? Result<>() : std::unexpected(xml.error());
     }
     if (!file.endsWith(u".sh"_s))
         return {};
@@ -250,7 +250,7 @@ Result<> checkSyntax(const QString &file, const QByteArray &bytes)
     if (!writeExecutable(script, bytes))
         return fail(u"could not write the launcher"_s, script);
     const Result<QByteArray> output = runShell({u"-n"_s, script}, QProcessEnvironment());
-    return output ? Result<>() : tl::unexpected(output.error());
+    return output ? Result<>() : std::unexpected(output.error());
 }
 
 } // namespace das::test

@@ -47,7 +47,7 @@ Result<SshAccess> sshAccessFromPlan(const ClusterPlan &plan, const CommandContex
     if (const QString owner = context.text(u"--owner"_s); !owner.isEmpty())
         planWithSshOverrides.ssh.owner = owner;
     return readSshPassword(planWithSshOverrides, context)
-        .map([&planWithSshOverrides](const QString &password) {
+        .transform([&planWithSshOverrides](const QString &password) {
             SshAccess access = sshAccessFromPlan(planWithSshOverrides);
             access.password = password;
             return access;

@@ -199,7 +199,7 @@ Result<KeyPair> saveKeystore(const DeploymentInput &input, const NodeKeystore &k
     return savedPassword
         .and_then([&] { return saveKeystoreOfNodes(input.plan, input.planFile, keystore.bytes); })
         .and_then([&input](const KeyPair &keyPair) {
-            return enterKeystoreInPlanFile(input, keyPair.keystore).map([&keyPair] {
+            return enterKeystoreInPlanFile(input, keyPair.keystore).transform([&keyPair] {
                 return keyPair;
             });
         });

@@ -88,7 +88,7 @@ std::optional<DeploymentInput> loadNonEmptyPlan(CommandContext &context)
 /// Returns how the nodes are reached. Fails if the secrets file cannot be used.
 Result<NodeAccess> readNodeAccess(const ClusterPlan &plan, const CommandContext &context)
 {
-    return sshAccessFromPlan(plan, context).map([&](const SshAccess &access) {
+    return sshAccessFromPlan(plan, context).transform([&](const SshAccess &access) {
         return NodeAccess{.access = access,
                           .isLocal = areNodesOnThisComputer(plan, access),
                           .signIn = terminalSignInCallbacks(context)};

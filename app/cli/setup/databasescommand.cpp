@@ -71,7 +71,7 @@ void createDatabases(DeploymentInput &input, CommandContext &context)
         context.hasFlag(u"--tables"_s)
             ? prepareDatabases(input, {}, {}, *timeout)
             : createMissingDatabases({input.plan, input.profile, input.secrets}, *timeout)
-                  .map([](const QStringList &createdDatabaseNames) {
+                  .transform([](const QStringList &createdDatabaseNames) {
                       return PreparedDatabases{createdDatabaseNames, {}};
                   });
     if (!preparedDatabases)

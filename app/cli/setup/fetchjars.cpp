@@ -49,7 +49,7 @@ Result<> downloadMissingJars(ClusterPlan &plan, const PackInspectionResults &pac
                                          ? downloads[i]
                                          : findManuallyDownloadedJar(jars[i], downloads[i].error());
         if (!path)
-            return tl::unexpected(path.error());
+            return std::unexpected(path.error());
         context.printMessage(unbreakable(*path));
         addJarToPlan(plan, *path);
     }

@@ -41,7 +41,7 @@ Result<> checkKeyPairPrerequisites(const DeploymentInput &input, CertificateRene
                 "create a new key pair"),
             keystore);
     return checkCertificateHostNamesAreValid(input).and_then(
-        [] { return findKeytool().map([](const QString & /*path*/) {}); });
+        [] { return findKeytool().transform([](const QString & /*path*/) {}); });
 }
 
 /// Returns the password of the plan's keystore. If the plan has no keystore yet and no password is

@@ -178,7 +178,7 @@ Result<QString> obtainAdminPassword(const ClusterPlan &plan, bool isFirstPasswor
         plan.nodes, [&context](const NodePlan &node) { return context.selectsNode(node.id); });
     if (isFirstPassword && coversAllNodes)
         return generateAndSavePassword(kAdminPasswordName, context)
-            .map([&](const QString &password) {
+            .transform([&](const QString &password) {
                 recordAdminPasswordInPlan(context);
                 return password;
             });
@@ -221,7 +221,7 @@ Result<QString> replaceSavedPassword(const QString &name, const QString &passwor
                             "keyring. The previous one is kept there with its date.")
                 .arg(name);
     }
-    return saveSecretForPlan(planFile, name, password).map([&] {
+    return saveSecretForPlan(planFile, name, password).transform([&] {
         return Text::tr("The %1 that you have passed is now the one that is saved in %2. The "
                         "previous one is kept with its date.")
             .arg(name, secretsFilePathForPlan(planFile));
@@ -259,7 +259,7 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
             continue;
         const std::optional<QString> value = promptForPassword(name, context);
         if (!value)
-            return tl::unexpected(missingPasswordError(name));
+            return std::unexpected(missingPasswordError(name));
         secrets->insert(name, *value);
     }
     for (const QString &name : optionalPasswordNames) {
@@ -276,7 +276,7 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
 Result<QString> generateAndSavePassword(const QString &name, const CommandContext &context)
 {
     const QString password = generatePassword();
-    return saveSecretForPlan(context.planFile(), name, password).map([&] {
+    return saveSecretForPlan(context.planFile(), name, password).transform([&] {
         context.printMessage(Text::tr("%1 was generated and saved in %2. Keep this file private, "
                                       "and back it up")
                                  .arg(name, secretsFilePathForPlan(context.planFile())));
@@ -329,7 +329,7 @@ void replaceSavedPasswords(const DeploymentInput &input, const CommandContext &c
 Result<QString> readSshPassword(const ClusterPlan &plan, const CommandContext &context)
 {
     return readSecrets(context.text(u"--secrets"_s), {}, plan, context, {kSshPasswordName})
-        .map([](const Secrets &secrets) { return secrets.value(kSshPasswordName); });
+        .transform([](const Secrets &secrets) { return secrets.value(kSshPasswordName); });
 }
 
 bool loadSecrets(DeploymentInput &input, const QStringList &requiredNames, CommandContext &context,
@@ -375,7 +375,7 @@ Result<Secrets> requestPasswords(const PasswordRequest &request, const Deploymen
     if (!secrets || !needsAdminPassword)
         return secrets;
     return obtainAdminPassword(input.plan, request.mayGenerateAdminPassword, context)
-        .map([&](const QString &password) {
+        .transform([&](const QString &password) {
             if (isOffline && request.mayGenerateAdminPassword)
                 context.printMessage(Text::tr(
                     "This password has no effect if the user database already has an "

@@ -96,10 +96,10 @@ Result<QByteArray> withEditApplied(DocumentKind kind, const QByteArray &bytes, c
 {
     const Result<SourceText> source = decodeDocument(kind, bytes, file);
     if (!source)
-        return tl::unexpected(source.error());
+        return std::unexpected(source.error());
     return planEdit(kind, *source, op)
         .and_then([&source](const QList<TextEdit> &edits) { return source->withEdits(edits); })
-        .map([](const SourceText &edited) { return edited.bytes(); });
+        .transform([](const SourceText &edited) { return edited.bytes(); });
 }
 
 Result<QString> currentValue(DocumentKind kind, const SourceText &source, const EditOp &op)
@@ -131,7 +131,7 @@ Result<QList<TextEdit>> planRestore(DocumentKind kind, const SourceText &source,
 {
     const Result<std::optional<DocumentEntry>> found = handlerForFormat(kind).findEntry(source, op);
     if (!found || !*found)
-        return found.map([](const auto & /*none*/) { return QList<TextEdit>(); });
+        return found.transform([](const auto & /*none*/) { return QList<TextEdit>(); });
     const DocumentEntry &entry = **found;
 
     // The edit fails on the original if another edit has added the surrounding element. That one

@@ -210,7 +210,7 @@ QString separatorOfLastProperty(const QList<Property> &properties)
                : properties.last().separator;
 }
 
-tl::unexpected<Error> duplicateKeyError(const SourceText &source, const QList<Property> &matches)
+std::unexpected<Error> duplicateKeyError(const SourceText &source, const QList<Property> &matches)
 {
     QList<qsizetype> keyOffsets;
     for (const Property &property : matches)

@@ -28,8 +28,8 @@ struct ShellSetting {
     bool spanIncludesOptionName = false;
 };
 
-tl::unexpected<Error> duplicateSettingError(const SourceText &source, const QString &name,
-                                            const QList<qsizetype> &offsets)
+std::unexpected<Error> duplicateSettingError(const SourceText &source, const QString &name,
+                                             const QList<qsizetype> &offsets)
 {
     return fail(Text::tr("duplicate %1 on lines %2; keep one of them")
                     .arg(name, formatLineNumbers(source, offsets)),
@@ -274,7 +274,7 @@ Result<QList<TextEdit>> planHeapSizeEdit(const SourceText &source, const EditOp 
 {
     const Result<JavaCommand> command = findJavaCommand(source);
     if (!command)
-        return tl::unexpected(command.error());
+        return std::unexpected(command.error());
     const std::optional<TextSpan> maxHeapSizeSpan = findHeapSizeSpan(source, *command, op.location);
     if (maxHeapSizeSpan && spanTextOrEmpty(source, maxHeapSizeSpan) == op.value)
         return QList<TextEdit>();
@@ -309,10 +309,10 @@ Result<QList<TextEdit>> planJavaOptionEdit(const SourceText &source, const EditO
                     source.file());
     const Result<JavaCommand> command = findJavaCommand(source);
     if (!command)
-        return tl::unexpected(command.error());
+        return std::unexpected(command.error());
     const auto setting = findJavaOption(source, *command, op.location);
     if (!setting)
-        return tl::unexpected(setting.error());
+        return std::unexpected(setting.error());
     const QString wordText = op.location + u'=' + shellQuotedIfNeeded(op.value);
     if (!*setting)
         return QList<TextEdit>{javaOptionInsertionEdit(source, *command, wordText)};
@@ -328,7 +328,7 @@ Result<QList<TextEdit>> planVariableEdit(const SourceText &source, const EditOp 
 {
     const auto setting = findVariableAssignment(source, op.location);
     if (!setting)
-        return tl::unexpected(setting.error());
+        return std::unexpected(setting.error());
     if (!*setting)
         return fail(Text::tr("the line %1= is missing").arg(op.location), source.file());
     const ShellSetting &existingSetting = **setting;
@@ -360,7 +360,7 @@ Result<QList<TextEdit>> verifyShellEdits(const SourceText &source, const EditOp 
 {
     const Result<SourceText> editedScript = source.withEdits(edits);
     if (!editedScript)
-        return tl::unexpected(editedScript.error());
+        return std::unexpected(editedScript.error());
     const Result<QList<TextEdit>> editsStillNeeded =
         planShellEditWithoutVerifying(*editedScript, op);
     if (editsStillNeeded && editsStillNeeded->isEmpty())
@@ -391,25 +391,25 @@ Result<QString> currentShellValue(const SourceText &source, const EditOp &op)
         return setting ? setting->value.text : QString();
     };
     if (op.verb != EditVerb::JavaOption)
-        return findVariableAssignment(source, op.location).map(settingTextOrEmpty);
+        return findVariableAssignment(source, op.location).transform(settingTextOrEmpty);
     const Result<JavaCommand> command = findJavaCommand(source);
     if (!command)
-        return tl::unexpected(command.error());
+        return std::unexpected(command.error());
     if (op.location == kMaxHeapJavaOption)
         return spanTextOrEmpty(source, findHeapSizeSpan(source, *command, op.location));
-    return findJavaOption(source, *command, op.location).map(settingTextOrEmpty);
+    return findJavaOption(source, *command, op.location).transform(settingTextOrEmpty);
 }
 
 Result<std::optional<DocumentEntry>> findShellEntry(const SourceText &source, const EditOp &op)
 {
     using Entry = std::optional<DocumentEntry>;
     if (op.verb != EditVerb::JavaOption)
-        return findVariableAssignment(source, op.location).map([](const auto &setting) {
+        return findVariableAssignment(source, op.location).transform([](const auto &setting) {
             return setting ? DocumentEntry{setting->valueSpan, {setting->valueSpan, {}}} : Entry();
         });
     const Result<JavaCommand> command = findJavaCommand(source);
     if (!command)
-        return tl::unexpected(command.error());
+        return std::unexpected(command.error());
     if (op.location == kMaxHeapJavaOption) {
         const std::optional<TextSpan> size = findHeapSizeSpan(source, *command, op.location);
         if (!size)
@@ -417,7 +417,7 @@ Result<std::optional<DocumentEntry>> findShellEntry(const SourceText &source, co
         return DocumentEntry{*size,
                              removalOfWord(source, {size->begin - op.location.size(), size->end})};
     }
-    return findJavaOption(source, *command, op.location).map([&source](const auto &setting) {
+    return findJavaOption(source, *command, op.location).transform([&source](const auto &setting) {
         return setting
                    ? DocumentEntry{setting->value.span, removalOfWord(source, setting->value.span)}
                    : Entry();

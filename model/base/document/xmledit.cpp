@@ -19,8 +19,8 @@ QList<qsizetype> startTagOffsets(const XmlFile &file, const QList<int> &elements
     return offsets;
 }
 
-tl::unexpected<Error> ambiguousPathError(const XmlFile &file, const XmlPath &path,
-                                         const QList<qsizetype> &offsets)
+std::unexpected<Error> ambiguousPathError(const XmlFile &file, const XmlPath &path,
+                                          const QList<qsizetype> &offsets)
 {
     return fail(Text::tr("%1 matches %2 elements, on lines %3; keep one of them")
                     .arg(path.text(), QString::number(offsets.size()),
@@ -29,7 +29,7 @@ tl::unexpected<Error> ambiguousPathError(const XmlFile &file, const XmlPath &pat
 }
 
 /// Returns the error for a missing element. It names the closest existing ancestor and its line.
-tl::unexpected<Error> missingElementError(const XmlFile &file, const XmlPath &path)
+std::unexpected<Error> missingElementError(const XmlFile &file, const XmlPath &path)
 {
     for (qsizetype levelsUp = 1; levelsUp < path.steps.size(); ++levelsUp) {
         const XmlPath ancestor = path.parent(levelsUp);
@@ -57,7 +57,7 @@ Result<QList<TextEdit>> setValueAtPath(const XmlFile &file, const XmlPath &path,
 {
     const Result<int> element = findUniqueElement(file, path);
     if (!element)
-        return tl::unexpected(element.error());
+        return std::unexpected(element.error());
     return path.attribute.isEmpty() ? setElementText(file, *element, op.value, file.source)
                                     : setAttribute(file, *element, path.attribute, op.value);
 }
@@ -71,7 +71,7 @@ Result<int> findPrecedingSibling(const XmlFile &file, int parent, const EditOp &
         return -1;
     const Result<XmlPath> path = parseXmlPath(op.precedingSiblingPath);
     if (!path)
-        return tl::unexpected(path.error());
+        return std::unexpected(path.error());
     if (file.index.find(*path).isEmpty())
         return -1;
     Result<int> sibling = findUniqueElement(file, *path);
@@ -82,7 +82,7 @@ Result<int> findPrecedingSibling(const XmlFile &file, int parent, const EditOp &
     return sibling;
 }
 
-tl::unexpected<Error> elementDoesNotMatchPathError(const XmlFile &file, const XmlPath &path)
+std::unexpected<Error> elementDoesNotMatchPathError(const XmlFile &file, const XmlPath &path)
 {
     return fail(Text::tr("the new element does not match %1").arg(path.text()), file.source.file());
 }
@@ -97,10 +97,10 @@ Result<QList<TextEdit>> insertMissingElement(const XmlFile &file, const XmlPath 
         return elementDoesNotMatchPathError(file, path);
     const Result<int> parent = findUniqueElement(file, path.parent());
     if (!parent)
-        return tl::unexpected(parent.error());
+        return std::unexpected(parent.error());
     const Result<int> previousSibling = findPrecedingSibling(file, *parent, op);
     if (!previousSibling)
-        return tl::unexpected(previousSibling.error());
+        return std::unexpected(previousSibling.error());
     return insertElements(file, *parent, *previousSibling, {{fragment, 0}});
 }
 
@@ -159,12 +159,12 @@ Result<QList<TextEdit>> insertMissingPathElements(const XmlFile &file, const Xml
     const Result<int> parent =
         findUniqueElement(file, {path.steps.first(existingAncestorCount), {}});
     if (!parent)
-        return tl::unexpected(parent.error());
+        return std::unexpected(parent.error());
     for (qsizetype i = path.steps.size() - 1; i >= existingAncestorCount; --i)
         content = xmlForPathStep(path.steps[i], content);
     const Result<XmlFile> fragment = parseFragment(content, file.source.file());
     if (!fragment)
-        return tl::unexpected(fragment.error());
+        return std::unexpected(fragment.error());
     return insertElements(file, *parent, -1, {{*fragment, 0}});
 }
 
@@ -174,10 +174,10 @@ Result<XmlFile> withRootElementText(const XmlFile &fragment, const QString &valu
 {
     const Result<QList<TextEdit>> edits = setElementText(fragment, 0, value, target.source);
     if (!edits)
-        return tl::unexpected(edits.error());
+        return std::unexpected(edits.error());
     const Result<SourceText> edited = fragment.source.withEdits(*edits);
     if (!edited)
-        return tl::unexpected(edited.error());
+        return std::unexpected(edited.error());
     return parseFragment(edited->text().toString(), target.source.file());
 }
 
@@ -213,7 +213,7 @@ Result<QList<TextEdit>> uncommentElement(const XmlFile &file, const XmlPath &pat
         return insertMissingPathElements(file, path, escapedForXmlFragment(op.value));
     const Result<int> parent = findUniqueElement(file, path.parent());
     if (!parent)
-        return tl::unexpected(parent.error());
+        return std::unexpected(parent.error());
     const QList<CommentedOutElement> commentedElements =
         findCommentedOutElements(file, *parent, path.steps.last());
     if (commentedElements.size() > 1) {
@@ -227,10 +227,10 @@ Result<QList<TextEdit>> uncommentElement(const XmlFile &file, const XmlPath &pat
             ? parseFragment(xmlForPathStep(path.steps.last(), {}), file.source.file())
             : Result<XmlFile>(commentedElements.first().fragment);
     if (!uncommentedFragment)
-        return tl::unexpected(uncommentedFragment.error());
+        return std::unexpected(uncommentedFragment.error());
     const Result<XmlFile> fragment = withRootElementText(*uncommentedFragment, op.value, file);
     if (!fragment)
-        return tl::unexpected(fragment.error());
+        return std::unexpected(fragment.error());
     if (!fragment->index.matchesStep(0, path.steps.last()))
         return elementDoesNotMatchPathError(file, path);
     if (commentedElements.isEmpty())
@@ -244,14 +244,14 @@ Result<QList<TextEdit>> addOrUpdateElement(const XmlFile &file, const XmlPath &p
 {
     const Result<XmlFile> fragment = parseFragment(op.value, file.source.file());
     if (!fragment)
-        return tl::unexpected(fragment.error());
+        return std::unexpected(fragment.error());
     if (!fragment->index.matchesStep(0, path.steps.last()))
         return elementDoesNotMatchPathError(file, path);
     if (file.index.find(path).isEmpty())
         return insertMissingElement(file, path, *fragment, op);
     const Result<int> element = findUniqueElement(file, path);
     if (!element)
-        return tl::unexpected(element.error());
+        return std::unexpected(element.error());
     if (op.insertsOnlyIfMissing)
         return QList<TextEdit>();
     return reconcileElement(file, *element, {*fragment, 0});
@@ -267,7 +267,7 @@ Result<QList<TextEdit>> setChildElements(const XmlFile &file, const XmlPath &pat
     }
     const Result<int> parent = findUniqueElement(file, path);
     if (!parent)
-        return tl::unexpected(parent.error());
+        return std::unexpected(parent.error());
     return reconcileChildren(file, *parent, op.items);
 }
 
@@ -287,7 +287,7 @@ Result<XmlLocation> parseEditLocation(const SourceText &source, const EditOp &op
     if (requiresElementPath && !path->attribute.isEmpty())
         return fail(Text::tr("the path %1 must end with an element").arg(op.location),
                     source.file());
-    return XmlIndex::build(source).map(
+    return XmlIndex::build(source).transform(
         [&](const XmlIndex &index) { return XmlLocation{{source, index}, *path}; });
 }
 
@@ -309,7 +309,7 @@ Result<SourceText> decodeXml(const QByteArray &bytes, const QString &file)
     if (!source)
         return source;
     if (const Result<XmlIndex> index = XmlIndex::build(*source); !index)
-        return tl::unexpected(index.error());
+        return std::unexpected(index.error());
     return source;
 }
 
@@ -317,7 +317,7 @@ Result<QList<TextEdit>> planXmlEdit(const SourceText &source, const EditOp &op)
 {
     const Result<XmlLocation> location = parseEditLocation(source, op);
     if (!location)
-        return tl::unexpected(location.error());
+        return std::unexpected(location.error());
     const auto &[file, path] = *location;
     switch (op.verb) {
     case EditVerb::Set:
@@ -338,13 +338,13 @@ Result<QString> currentXmlValue(const SourceText &source, const EditOp &op)
 {
     const Result<XmlLocation> location = parseEditLocation(source, op);
     if (!location)
-        return tl::unexpected(location.error());
+        return std::unexpected(location.error());
     const auto &[file, path] = *location;
     if (file.index.find(path).isEmpty())
         return QString();
     const Result<int> elementId = findUniqueElement(file, path);
     if (!elementId)
-        return tl::unexpected(elementId.error());
+        return std::unexpected(elementId.error());
     const XmlElement &element = file.index.element(*elementId);
     if (!path.attribute.isEmpty()) {
         const XmlAttribute *attribute = element.attribute(path.attribute);
@@ -357,13 +357,13 @@ Result<std::optional<DocumentEntry>> findXmlEntry(const SourceText &source, cons
 {
     const Result<XmlLocation> location = parseEditLocation(source, op);
     if (!location)
-        return tl::unexpected(location.error());
+        return std::unexpected(location.error());
     const auto &[file, path] = *location;
     if (file.index.find(path).isEmpty())
         return std::nullopt;
     const Result<int> id = findUniqueElement(file, path);
     if (!id)
-        return tl::unexpected(id.error());
+        return std::unexpected(id.error());
     if (path.attribute.isEmpty()) {
         const bool isHadoopValue = path.steps.size() > 1 && path.steps.last().name == "value"_L1;
         const int entry = isHadoopValue ? file.index.element(*id).parent : *id;

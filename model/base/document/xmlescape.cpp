@@ -78,7 +78,7 @@ QString withCharacterReferences(const SourceText &targetFile, const QString &tex
 Result<QString> escapedXmlText(const SourceText &targetFile, QStringView value)
 {
     if (const Result<> characterCheck = checkXmlCharacters(targetFile, value); !characterCheck)
-        return tl::unexpected(characterCheck.error());
+        return std::unexpected(characterCheck.error());
     QString text = value.toString();
     text.replace(u'&', "&amp;"_L1)
         .replace(u'<', "&lt;"_L1)
@@ -91,7 +91,7 @@ Result<QString> escapedXmlText(const SourceText &targetFile, QStringView value)
 Result<QString> escapedXmlAttribute(const SourceText &targetFile, QStringView value, QChar quote)
 {
     if (const Result<> characterCheck = checkXmlCharacters(targetFile, value); !characterCheck)
-        return tl::unexpected(characterCheck.error());
+        return std::unexpected(characterCheck.error());
     QString text = value.toString();
     text.replace(u'&', "&amp;"_L1)
         .replace(u'<', "&lt;"_L1)

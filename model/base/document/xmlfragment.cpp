@@ -167,7 +167,7 @@ Result<QList<TextEdit>> insertOnSeparateLines(const XmlFile &file, int parent, i
     for (const auto &item : items) {
         const Result<QString> markup = markupOf(item, indentation);
         if (!markup)
-            return tl::unexpected(markup.error());
+            return std::unexpected(markup.error());
         insertedMarkup += file.source.newline() + indentation.prefix + *markup;
     }
     if (previousSibling < 0)
@@ -185,7 +185,7 @@ Result<XmlFile> parseFragment(const QString &text, const QString &file)
         return fail(Text::tr("the new XML contains a NUL byte"), file);
     const Result<SourceText> source = SourceText::decode(text.toUtf8(), "UTF-8"_ba, file);
     if (!source)
-        return tl::unexpected(source.error());
+        return std::unexpected(source.error());
     const Result<XmlIndex> index = XmlIndex::build(*source);
     if (!index)
         return fail(Text::tr("the new XML %1").arg(index.error().message), file);

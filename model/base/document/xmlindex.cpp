@@ -93,7 +93,7 @@ private:
                 .arg(kMaxAttributesPerTag));
     }
 
-    tl::unexpected<Error> errorAtPosition(const QString &message) const
+    std::unexpected<Error> errorAtPosition(const QString &message) const
     {
         return fail(message, m_source.file(), m_source.lineAt(m_position));
     }
@@ -172,7 +172,7 @@ public:
         while (!m_reader.atEnd()) {
             m_reader.readNext();
             if (const Result<> tokenResult = processToken(); !tokenResult)
-                return tl::unexpected(tokenResult.error());
+                return std::unexpected(tokenResult.error());
         }
         if (m_reader.hasError())
             return errorAtCurrentLine(
@@ -284,7 +284,7 @@ private:
 
     qsizetype offset() const { return static_cast<qsizetype>(m_reader.characterOffset()); }
 
-    tl::unexpected<Error> errorAtCurrentLine(const QString &message) const
+    std::unexpected<Error> errorAtCurrentLine(const QString &message) const
     {
         return fail(message, m_source.file(), static_cast<int>(m_reader.lineNumber()));
     }
@@ -376,7 +376,7 @@ Result<XmlIndex> XmlIndex::build(const SourceText &source)
         return *cachedIndex;
     }
     if (const Result<> limitCheck = XmlLimitChecker(source).run(); !limitCheck)
-        return tl::unexpected(limitCheck.error());
+        return std::unexpected(limitCheck.error());
     Result<XmlIndex> index = XmlIndexBuilder(source, source.text()).parse();
     if (index) {
         source.m_xmlIndex = std::make_shared<const XmlIndex>(*index);

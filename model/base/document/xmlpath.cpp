@@ -28,7 +28,7 @@ public:
             }
             Result<XmlStep> step = readStep();
             if (!step)
-                return tl::unexpected(step.error());
+                return std::unexpected(step.error());
             path.steps.append(*std::move(step));
         }
         if (path.steps.isEmpty())
@@ -45,7 +45,7 @@ private:
         while (consume(u'[')) {
             Result<XmlPredicate> predicate = readPredicate();
             if (!predicate)
-                return tl::unexpected(predicate.error());
+                return std::unexpected(predicate.error());
             step.predicates.append(*std::move(predicate));
         }
         return step;
@@ -102,7 +102,7 @@ private:
 
     static QString expectedNameText() { return Text::tr("a name"); }
 
-    tl::unexpected<Error> syntaxError(const QString &expectedToken) const
+    std::unexpected<Error> syntaxError(const QString &expectedToken) const
     {
         return fail(Text::tr("the path %1 is not valid: expected %2 at column %3")
                         .arg(m_text.toString(), expectedToken, QString::number(m_position + 1)));

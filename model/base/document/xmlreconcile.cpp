@@ -116,7 +116,7 @@ public:
     Result<QList<TextEdit>> allEditsOrError() const
     {
         if (m_error)
-            return tl::unexpected(*m_error);
+            return std::unexpected(*m_error);
         return m_edits;
     }
 
@@ -131,7 +131,7 @@ Result<QList<TextEdit>> replaceElement(const XmlFile &file, int element,
     const Result<QString> markup =
         indentedMarkup(file, desiredElement, indentationOf(file, element));
     if (!markup)
-        return tl::unexpected(markup.error());
+        return std::unexpected(markup.error());
     return QList<TextEdit>{{file.index.element(element).span(), *markup}};
 }
 
@@ -195,7 +195,7 @@ Result<QList<TextEdit>> reconcileChildren(const XmlFile &file, int parent,
     for (qsizetype i = 0; i < pairedChildCount; ++i) {
         const Result<XmlFile> childFragment = parseFragment(childFragments[i], file.source.file());
         if (!childFragment)
-            return tl::unexpected(childFragment.error());
+            return std::unexpected(childFragment.error());
         edits.collect(reconcileElement(file, existingChildIds[i], {*childFragment, 0}));
     }
     for (qsizetype i = pairedChildCount; i < existingChildIds.size(); ++i)

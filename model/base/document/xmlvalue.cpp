@@ -51,7 +51,7 @@ Result<QList<TextEdit>> setElementText(const XmlFile &file, int element, const Q
         return QList<TextEdit>();
     const Result<QString> escapedText = escapedXmlText(targetFile, value);
     if (!escapedText)
-        return tl::unexpected(escapedText.error());
+        return std::unexpected(escapedText.error());
     if (leafElement.isSelfClosing())
         return QList<TextEdit>{fillSelfClosingElement(file, element, *escapedText)};
     QList<TextEdit> edits;
@@ -77,7 +77,7 @@ Result<QList<TextEdit>> setAttribute(const XmlFile &file, int element, const QSt
         existingAttribute ? file.source.text()[existingAttribute->span.end - 1] : u'"';
     const Result<QString> escapedText = escapedXmlAttribute(file.source, value, quote);
     if (!escapedText)
-        return tl::unexpected(escapedText.error());
+        return std::unexpected(escapedText.error());
     if (existingAttribute)
         return QList<TextEdit>{{existingAttribute->valueSpan, *escapedText}};
     const qsizetype offset = owningElement.attributes.isEmpty()

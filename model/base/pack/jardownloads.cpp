@@ -66,7 +66,7 @@ Result<bool> runMaven(const QList<JarDownloadInfo> &jars, const QTemporaryDir &f
     if (const Result<> writeResult =
             writeFile(folder.filePath(u"pom.xml"_s), pomXmlForDownloading(jars), kPublicFileMode);
         !writeResult)
-        return tl::unexpected(writeResult.error());
+        return std::unexpected(writeResult.error());
     // Disable Java's optimizing compiler, which costs more time than it saves in a short Maven run.
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(u"MAVEN_OPTS"_s,
@@ -110,9 +110,9 @@ Result<QString> storeDownloadedJar(const JarDownloadInfo &jar, const QTemporaryD
                         .arg(u"mvn dependency:get -Dartifact="_s + jar.mavenCoordinates),
                     jar.name);
     if (!bytes)
-        return tl::unexpected(bytes.error());
+        return std::unexpected(bytes.error());
     QDir().mkpath(jarDownloadFolder());
-    return writeFile(downloadedJarPath(jar), *bytes, kPublicFileMode).map([&jar] {
+    return writeFile(downloadedJarPath(jar), *bytes, kPublicFileMode).transform([&jar] {
         return downloadedJarPath(jar);
     });
 }

@@ -34,7 +34,7 @@ Result<KeytoolOutcome> runKeytool(const QStringList &arguments, const QString &p
 {
     const Result<QString> program = findKeytool();
     if (!program)
-        return tl::unexpected(program.error());
+        return std::unexpected(program.error());
     const QTemporaryDir folder;
     if (!folder.isValid())
         return fail(
@@ -43,7 +43,7 @@ Result<KeytoolOutcome> runKeytool(const QStringList &arguments, const QString &p
         if (const Result<> writeResult =
                 writeFile(folder.filePath(fileName), keystore, kPrivateFileMode);
             !writeResult)
-            return tl::unexpected(writeResult.error());
+            return std::unexpected(writeResult.error());
     }
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(kKeytoolPasswordVariable, password);
@@ -66,7 +66,7 @@ Result<KeytoolOutcome> runKeytool(const QStringList &arguments, const QString &p
                           readFile(folder.filePath(kKeytoolOutputFile)).value_or(QByteArray())};
 }
 
-tl::unexpected<Error> keytoolFailure(const KeytoolOutcome &outcome)
+std::unexpected<Error> keytoolFailure(const KeytoolOutcome &outcome)
 {
     if (outcome.output.contains("password was incorrect"_L1))
         return fail(wrongKeystorePasswordMessage());

@@ -48,11 +48,11 @@ Result<PackListing> listZip(const QString &path)
 {
     const Result<ZipArchive> zip = openZip(path);
     if (!zip)
-        return tl::unexpected(zip.error());
+        return std::unexpected(zip.error());
     // buildZipIndex() also rejects entry names that would lead out of the installation folder.
     const Result<ZipIndex> index = buildZipIndex(zip->get(), path);
     if (!index)
-        return tl::unexpected(index.error());
+        return std::unexpected(index.error());
     PackListing listing{path, true};
     const zip_int64_t count = zip_get_num_entries(zip->get(), 0);
     for (zip_uint64_t i = 0; std::cmp_less(i, count); ++i) {
@@ -98,7 +98,7 @@ Result<PackListing> listFolder(const QString &path)
 {
     return openPack(path).and_then([](const std::unique_ptr<PackSource> &pack) {
         PackListing listing{pack->describe({}).chopped(1)};
-        return listSubfolder({}, listing).map([&listing] { return listing; });
+        return listSubfolder({}, listing).transform([&listing] { return listing; });
     });
 }
 
@@ -142,7 +142,7 @@ public:
         if (m_pack.isZip && m_readsContents) {
             Result<ZipArchive> opened = openZip(m_pack.path);
             if (!opened)
-                return tl::unexpected(opened.error());
+                return std::unexpected(opened.error());
             m_zip = std::move(*opened);
         }
         archive_write_set_format_gnutar(m_tar.get());
@@ -185,7 +185,7 @@ private:
             return {};
         const Result<qint64> size = m_pack.isZip ? copyZipEntry(source) : copyFile(source);
         if (!size)
-            return tl::unexpected(size.error());
+            return std::unexpected(size.error());
         if (m_hasReceiver && *size != source.size)
             return fail(Text::tr("has changed while it was copied; deploy again"),
                         m_pack.path + u'/' + QString::fromUtf8(source.name));
@@ -256,7 +256,7 @@ Result<InputStream> packAsTarArchive(const QString &source)
 {
     const Result<PackListing> pack = listPack(source);
     if (!pack)
-        return tl::unexpected(pack.error());
+        return std::unexpected(pack.error());
     InputStream stream{.send = [pack = *pack](const InputStream::Receiver &receive) {
         return TarConverter(pack, receive, true).run();
     }};
@@ -264,7 +264,7 @@ Result<InputStream> packAsTarArchive(const QString &source)
         stream.size += bytes.size();
         return true;
     };
-    return TarConverter(*pack, countBytes, false).run().map([&stream] { return stream; });
+    return TarConverter(*pack, countBytes, false).run().transform([&stream] { return stream; });
 }
 
 Result<> checkPackFolderCanBeCopied(const QString &source, const ProductProfile &profile,
@@ -274,7 +274,7 @@ Result<> checkPackFolderCanBeCopied(const QString &source, const ProductProfile 
         return {};
     const Result<std::unique_ptr<PackSource>> pack = openPack(source);
     if (!pack)
-        return tl::unexpected(pack.error());
+        return std::unexpected(pack.error());
     for (const QString &target : targets) {
         if (isInFolderTree(target, source) || isInFolderTree(target, (*pack)->describe({})))
             return fail(Text::tr("Choose an installation folder outside the product pack. %1 would "

@@ -14,11 +14,11 @@ Result<ConfigDocument> readDocument(const PackSource &pack, const QString &path,
     const QString name = pack.describe(path);
     const Result<std::optional<PackFile>> file = pack.read(path);
     if (!file || !*file)
-        return file.map([&name](const auto & /*none*/) { return ConfigDocument{name}; });
+        return file.transform([&name](const auto & /*none*/) { return ConfigDocument{name}; });
     return decodeDocument(kind, (*file)->bytes, name).and_then([&](const SourceText &source) {
         const Result<XmlIndex> index =
             kind == DocumentKind::Xml ? XmlIndex::build(source) : XmlIndex();
-        return index.map([&](const XmlIndex &xmlIndex) {
+        return index.transform([&](const XmlIndex &xmlIndex) {
             return ConfigDocument{name, source, xmlIndex, LineTable(source.text())};
         });
     });

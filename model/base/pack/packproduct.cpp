@@ -146,7 +146,7 @@ const ProductProfile *chooseProfile(const QList<const ProductProfile *> &candida
 
 Result<bool> packContains(const PackSource &pack, const QString &path)
 {
-    return pack.read(path).map(
+    return pack.read(path).transform(
         [](const std::optional<PackFile> &file) { return file.has_value(); });
 }
 
@@ -159,7 +159,7 @@ Result<QString> describeMissingAnalyticsServer(const PackSource &pack,
     const QString carbonXmlPath = profile.configuration + u"/carbon.xml"_s;
     const Result<bool> hasCarbonXml = packContains(pack, carbonXmlPath);
     if (!hasCarbonXml)
-        return tl::unexpected(hasCarbonXml.error());
+        return std::unexpected(hasCarbonXml.error());
     if (*hasCarbonXml)
         return QString();
     if (!profile.versionLine.startsWith(kEnterpriseIntegratorName))
@@ -168,7 +168,7 @@ Result<QString> describeMissingAnalyticsServer(const PackSource &pack,
     const Result<bool> isAnalyticsSubfolderOfPack =
         packContains(pack, u"conf/analytics/analytics-config.xml"_s);
     if (!isAnalyticsSubfolderOfPack)
-        return tl::unexpected(isAnalyticsSubfolderOfPack.error());
+        return std::unexpected(isAnalyticsSubfolderOfPack.error());
     return *isAnalyticsSubfolderOfPack
                ? Text::tr("choose the top folder of the pack: this is only %2 of %1")
                      .arg(profile.versionLine, QFileInfo(profile.configuration).path())
@@ -182,7 +182,7 @@ Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &pref
 {
     const Result<std::optional<PackFile>> file = pack.read(kVersionFilePath);
     if (!file)
-        return tl::unexpected(file.error());
+        return std::unexpected(file.error());
     if (!*file)
         return fail(Text::tr("is missing: choose the folder that contains bin"),
                     pack.describe(kVersionFilePath));
@@ -220,7 +220,7 @@ Result<RecognisedPack> recognisePack(const PackSource &pack, const QString &pref
     const Result<QString> missingServerMessage =
         describeMissingAnalyticsServer(pack, *matchingProfile);
     if (!missingServerMessage)
-        return tl::unexpected(missingServerMessage.error());
+        return std::unexpected(missingServerMessage.error());
     if (!missingServerMessage->isEmpty())
         return markAsUnsupported(*missingServerMessage);
     recognisedPack.profile = matchingProfile;

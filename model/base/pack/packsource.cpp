@@ -102,7 +102,7 @@ Result<std::optional<PackFile>> FolderPack::read(const QString &path) const
                         .arg(status.st_size)
                         .arg(kMaxFileSizeBytes),
                     file);
-    return readFileOnce(file, status).map([&status](QByteArray bytes) {
+    return readFileOnce(file, status).transform([&status](QByteArray bytes) {
         return std::optional(PackFile{std::move(bytes), static_cast<int>(status.st_mode & 0777U)});
     });
 }
@@ -117,7 +117,7 @@ public:
         if (!isSafeRelativePath(path) || !QFileInfo(resourcePath).isFile())
             return std::optional<PackFile>();
         const int mode = path.endsWith(".sh"_L1) ? 0755 : 0644;
-        return readFile(resourcePath).map([mode](QByteArray bytes) {
+        return readFile(resourcePath).transform([mode](QByteArray bytes) {
             return std::optional(PackFile{std::move(bytes), mode});
         });
     }
@@ -259,7 +259,7 @@ bool isSafeRelativePath(const QString &path)
     return !(path.size() > 1 && path[1] == u':');
 }
 
-tl::unexpected<Error> missingPackRootError(const QString &path)
+std::unexpected<Error> missingPackRootError(const QString &path)
 {
     return fail(Text::tr("bin/version.txt is missing: choose the zip from WSO2, or the folder that "
                          "contains bin"),

@@ -88,7 +88,7 @@ QStringList samplePackFiles();
 bool isSafeRelativePath(const QString &path);
 
 /// Returns the error for a zip or folder at `path` in which bin/version.txt was not found.
-tl::unexpected<Error> missingPackRootError(const QString &path);
+std::unexpected<Error> missingPackRootError(const QString &path);
 
 /// Returns the files of `folder`, which need not be a product pack.
 std::unique_ptr<PackSource> folderAsPack(const QString &folder);

@@ -40,9 +40,8 @@ Result<std::optional<PackFile>> PartialHome::read(const QString &path) const
         return file;
     EditOp op = offset.op;
     op.value = QString::number(m_profile.traits.portOffset);
-    return withEditApplied(offset.kind, (*file)->bytes, op, path).map([](const QByteArray &bytes) {
-        return std::optional(PackFile{bytes});
-    });
+    return withEditApplied(offset.kind, (*file)->bytes, op, path)
+        .transform([](const QByteArray &bytes) { return std::optional(PackFile{bytes}); });
 }
 
 QStringList PartialHome::fileNames(const QString &folder) const

@@ -72,11 +72,11 @@ Result<> unpackPack(const QString &zip, const QString &folder, const CancelCheck
 {
     const Result<ZipArchive> archive = openZip(zip);
     if (!archive)
-        return tl::unexpected(archive.error());
+        return std::unexpected(archive.error());
     // buildZipIndex() also rejects entry names that would lead out of the destination folder.
     const Result<ZipIndex> index = buildZipIndex(archive->get(), zip);
     if (!index)
-        return tl::unexpected(index.error());
+        return std::unexpected(index.error());
     const QString parent = QFileInfo(QDir::cleanPath(folder)).absolutePath();
     QDir().mkpath(parent);
     const QTemporaryDir stagingFolder(parent + u"/.das-setup-unpack-XXXXXX"_s);

@@ -94,7 +94,7 @@ Result<QHash<QString, zip_uint64_t>> readEntryIndexesByName(zip_t *archive, cons
     }
     if (const Result<> noConflictsResult = checkFileFolderConflicts(entries, path);
         !noConflictsResult)
-        return tl::unexpected(noConflictsResult.error());
+        return std::unexpected(noConflictsResult.error());
     return entries;
 }
 
@@ -105,7 +105,7 @@ QString zipErrorText(zip_error_t *error)
     return QString::fromUtf8(zip_error_strerror(error));
 }
 
-tl::unexpected<Error> damagedPackError(zip_error_t *error, const QString &path)
+std::unexpected<Error> damagedPackError(zip_error_t *error, const QString &path)
 {
     return fail(Text::tr("cannot be read: %1; download the pack again").arg(zipErrorText(error)),
                 path);
@@ -141,10 +141,10 @@ Result<ZipArchive> openZip(const QString &path)
 Result<ZipIndex> buildZipIndex(zip_t *archive, const QString &path)
 {
     if (const Result<> sizesValidResult = checkCompressedSizes(archive, path); !sizesValidResult)
-        return tl::unexpected(sizesValidResult.error());
+        return std::unexpected(sizesValidResult.error());
     const Result<QHash<QString, zip_uint64_t>> entries = readEntryIndexesByName(archive, path);
     if (!entries)
-        return tl::unexpected(entries.error());
+        return std::unexpected(entries.error());
     const std::optional<QString> root = findPackRoot(*entries);
     if (!root)
         return missingPackRootError(path);

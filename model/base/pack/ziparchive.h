@@ -25,7 +25,7 @@ QString zipErrorText(zip_error_t *error);
 
 /// Returns the error for the damaged product pack or entry at `path`, for which libzip has reported
 /// `error`.
-tl::unexpected<Error> damagedPackError(zip_error_t *error, const QString &path);
+std::unexpected<Error> damagedPackError(zip_error_t *error, const QString &path);
 
 /// Returns the entry's Unix mode including the file type, or 0 if it was not created on Unix.
 unsigned unixModeOfEntry(zip_t *archive, zip_uint64_t index);

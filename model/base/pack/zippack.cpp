@@ -57,7 +57,7 @@ Result<std::optional<PackFile>> ZipPack::read(const QString &path) const
         return fail(Text::tr("is encrypted; download the pack again"), describe(path));
     Result<QByteArray> bytes = decompressEntry(path, status);
     if (!bytes)
-        return tl::unexpected(bytes.error());
+        return std::unexpected(bytes.error());
     const unsigned permissions = mode & 0777U;
     return PackFile{std::move(*bytes), permissions == 0 ? 0644 : static_cast<int>(permissions)};
 }
@@ -117,10 +117,10 @@ Result<std::unique_ptr<PackSource>> openZipPack(const QString &path)
 {
     Result<ZipArchive> archive = openZip(path);
     if (!archive)
-        return tl::unexpected(archive.error());
+        return std::unexpected(archive.error());
     Result<ZipIndex> index = buildZipIndex(archive->get(), path);
     if (!index)
-        return tl::unexpected(index.error());
+        return std::unexpected(index.error());
     return std::make_unique<ZipPack>(std::move(*archive), path, std::move(*index));
 }
 

@@ -464,7 +464,7 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
 {
     const Result<JsonNode> tree = parseJson(json, file);
     if (!tree)
-        return tl::unexpected(tree.error());
+        return std::unexpected(tree.error());
     ReadErrorRecorder errorRecorder(file);
     rejectDuplicateAndPasswordKeys(errorRecorder, *tree, {});
     PlanSectionReader root(errorRecorder, *tree, {});
@@ -483,7 +483,7 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
     forgetRepeatedOrigins(plan.nodes);
     plan.unknownKeys = root.unknownKeys();
     if (errorRecorder.error())
-        return tl::unexpected(*errorRecorder.error());
+        return std::unexpected(*errorRecorder.error());
     qCDebug(lcPlan) << "read" << file << "for" << plan.product << "with" << plan.nodes.size()
                     << "nodes";
     return plan;

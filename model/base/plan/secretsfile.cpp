@@ -67,7 +67,7 @@ Result<Secrets> readSecretsFile(const QString &path)
 {
     const Result<QByteArray> bytes = readFile(path);
     if (!bytes)
-        return tl::unexpected(bytes.error());
+        return std::unexpected(bytes.error());
     constexpr QFileDevice::Permissions kGroupAndOtherAccess =
         QFileDevice::ReadGroup | QFileDevice::WriteGroup | QFileDevice::ReadOther |
         QFileDevice::WriteOther;
@@ -75,7 +75,7 @@ Result<Secrets> readSecretsFile(const QString &path)
         return fail(Text::tr("other users can access this file; run chmod 600 on it"), path);
     const Result<JsonNode> secretsJson = parseJson(*bytes, path);
     if (!secretsJson)
-        return tl::unexpected(secretsJson.error());
+        return std::unexpected(secretsJson.error());
     if (secretsJson->kind != JsonNode::Kind::Object)
         return fail(Text::tr("must be a JSON object: {...}"), path, secretsJson->line);
     Secrets secrets;

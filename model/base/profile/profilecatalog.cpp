@@ -47,7 +47,7 @@ Result<ProductProfile> loadProfile(const QString &id)
     const QString name = id + u".xml"_s;
     const Result<QByteArray> bytes = readFile(kProfileFolder + name);
     if (!bytes)
-        return tl::unexpected(bytes.error());
+        return std::unexpected(bytes.error());
     Result<ProductProfile> profile = readProfile(*bytes, name, readIncludedFile);
     if (profile && profile->id != id)
         return fail(u"the id must be the file's name"_s, name);
@@ -63,7 +63,7 @@ Result<QList<ProductProfile>> loadProfiles()
     for (const QString &id : profileIds()) {
         const Result<ProductProfile> profile = loadProfile(id);
         if (!profile)
-            return tl::unexpected(profile.error());
+            return std::unexpected(profile.error());
         if (seenVersionStrings.contains(profile->versionLine))
             return fail(u"the version line must be unique"_s, id + u".xml"_s);
         seenVersionStrings.insert(profile->versionLine);

@@ -399,7 +399,7 @@ Result<ProductProfile> readProfile(const QByteArray &bytes, const QString &file,
                                    const IncludedFileReader &readIncludedFile)
 {
     ProfileParseState state{readIncludedFile};
-    return ProfileFileReader(state, bytes, file, "profile"_L1).read().map([&state] {
+    return ProfileFileReader(state, bytes, file, "profile"_L1).read().transform([&state] {
         return state.profile;
     });
 }

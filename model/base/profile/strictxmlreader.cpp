@@ -129,7 +129,7 @@ void StrictXmlReader::recordError(const Error &error)
 
 Result<> StrictXmlReader::result() const
 {
-    return m_firstError ? Result<>(tl::unexpected(*m_firstError)) : Result<>();
+    return m_firstError ? Result<>(std::unexpected(*m_firstError)) : Result<>();
 }
 
 } // namespace das

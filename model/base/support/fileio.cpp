@@ -24,7 +24,7 @@ constexpr qint64 kBytesPerMebibyte = 1024LL * 1024;
 /// The number of bytes per read. It is small because every read allocates a buffer of this size.
 constexpr qint64 kReadChunkBytes = 16LL * 1024;
 
-tl::unexpected<Error> writeError(const QString &path)
+std::unexpected<Error> writeError(const QString &path)
 {
     const QString reason = QString::fromLocal8Bit(std::strerror(errno));
     return fail(Text::tr("cannot be written: %1").arg(reason), path);
@@ -137,7 +137,7 @@ Result<bool> writeFileWithBackupCopy(const QString &path, const QByteArray &byte
             return fail(Text::tr("cannot be written: %1").arg(existingFile.errorString()),
                         target + kBackupCopySuffix);
     }
-    return writeFile(target, bytes, kPublicFileMode).map([needsBackupCopy] {
+    return writeFile(target, bytes, kPublicFileMode).transform([needsBackupCopy] {
         return needsBackupCopy;
     });
 }

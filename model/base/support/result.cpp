@@ -11,9 +11,9 @@ QString Error::text() const
     return file + u':' + QString::number(line) + u": "_s + message;
 }
 
-tl::unexpected<Error> fail(QString message, QString file, int line)
+std::unexpected<Error> fail(QString message, QString file, int line)
 {
-    return tl::unexpected(Error{std::move(message), std::move(file), line});
+    return std::unexpected(Error{std::move(message), std::move(file), line});
 }
 
 } // namespace das

@@ -7,15 +7,7 @@
 
 #include <QString>
 
-// This forward declaration adds [[nodiscard]], which older versions of tl::expected lack, so that
-// the compiler warns about an ignored Result. It must precede the definition, so always include
-// this header instead of tl/expected.hpp. To discard a Result, assign it to std::ignore.
-namespace tl {
-template <class T, class E>
-class [[nodiscard]] expected;
-} // namespace tl
-
-#include <tl/expected.hpp>
+#include <expected>
 
 namespace das {
 
@@ -36,19 +28,20 @@ struct Error {
     bool operator==(const Error &) const = default;
 };
 
-/// Holds either a value or an Error.
+/// Holds either a value or an Error. The compiler warns about an ignored Result; to discard one,
+/// assign it to std::ignore.
 template <typename T = void>
-using Result = tl::expected<T, Error>;
+using Result = std::expected<T, Error>;
 
 /// Returns an error that converts to any Result.
-tl::unexpected<Error> fail(QString message, QString file = {}, int line = 0);
+std::unexpected<Error> fail(QString message, QString file = {}, int line = 0);
 
 /// Returns `error` as a failed Result that names the plan setting to correct. `where` is the key of
 /// that setting, such as "cluster/domain".
-inline tl::unexpected<Error> failAtPlanSetting(QString where, Error error)
+inline std::unexpected<Error> failAtPlanSetting(QString where, Error error)
 {
     error.where = std::move(where);
-    return tl::unexpected(std::move(error));
+    return std::unexpected(std::move(error));
 }
 
 } // namespace das

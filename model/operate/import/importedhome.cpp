@@ -136,7 +136,7 @@ Result<ImportedInstallation> readHomeForImport(const OpenedInstallation &opened,
             findSparkKeysWithoutSeparator(files, editRule, home);
     }
     if (files.error())
-        return tl::unexpected(*files.error());
+        return std::unexpected(*files.error());
     home.endpoint = u"%1:%2"_s.arg(home.names.address)
                         .arg(home.settingValue(u"clustering.port"_s).text.toInt());
     home.inspection = inspectPackFiles(*opened.pack, profile, files);

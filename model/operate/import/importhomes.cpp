@@ -20,9 +20,9 @@ DAS_LOGGING_CATEGORY(lcImport, "import")
 
 namespace {
 
-tl::unexpected<InstallationOpenError> unsupportedInstallationError(const Error &error)
+std::unexpected<InstallationOpenError> unsupportedInstallationError(const Error &error)
 {
-    return tl::unexpected(InstallationOpenError{error, true});
+    return std::unexpected(InstallationOpenError{error, true});
 }
 
 /// Excludes a tie-breaker server from the import. Such a server joins the cluster only to provide a
@@ -237,14 +237,14 @@ QStringList installationFoldersIn(const QString &path)
     return folders.isEmpty() || isPackRoot(path) ? QStringList(path) : folders;
 }
 
-tl::expected<OpenedInstallations, InstallationOpenError>
+std::expected<OpenedInstallations, InstallationOpenError>
 openInstallations(const QStringList &paths, const QString &product,
                   const QList<HomeInMemory> &sentHomes)
 {
     OpenedInstallations opened;
     for (const HomeInMemory &home : sentHomes) {
         if (const auto error = identifyProduct(home, home.location(), product, opened))
-            return tl::unexpected(*error);
+            return std::unexpected(*error);
         opened.homes.push_back({home.home, std::make_unique<HomeInMemory>(home)});
     }
     QSet<QString> seenPaths;
@@ -258,7 +258,7 @@ openInstallations(const QStringList &paths, const QString &product,
         if (!pack)
             return unsupportedInstallationError(pack.error());
         if (const auto error = identifyProduct(**pack, path, product, opened))
-            return tl::unexpected(*error);
+            return std::unexpected(*error);
         const QFileInfo root(QFileInfo((*pack)->describe(u"bin"_s)).path());
         if (seenPaths.contains(root.canonicalFilePath()))
             return unsupportedInstallationError({Text::tr("is a duplicate"), path});
@@ -278,7 +278,7 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
     for (const OpenedInstallation &openedHome : opened.homes) {
         Result<ImportedInstallation> home = readHomeForImport(openedHome, state.profile);
         if (!home)
-            return tl::unexpected(home.error());
+            return std::unexpected(home.error());
         for (const auto &[member, line] : std::exchange(home->names.members, {}).asKeyValueRange())
             home->names.members.insert(*internedStrings.insert(member), line);
         for (ConfigValue &value : home->values)

@@ -45,7 +45,7 @@ QStringList installationFoldersIn(const QString &path);
 ///
 /// `product` is the expected product ID, or empty to detect it. Fails if a path cannot be read or
 /// is listed twice, or if the product is unknown, unexpected or not the same for all paths.
-tl::expected<OpenedInstallations, InstallationOpenError>
+std::expected<OpenedInstallations, InstallationOpenError>
 openInstallations(const QStringList &paths, const QString &product = {},
                   const QList<HomeInMemory> &sentHomes = {});
 

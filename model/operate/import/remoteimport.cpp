@@ -178,7 +178,7 @@ Result<ImportedCluster> RemoteImport::import(const QString &product, const QStri
         return fail(Text::tr("no node was imported"));
     const auto opened = openInstallations(paths, product, m_homes);
     Result<ImportedCluster> cluster =
-        opened ? importHomes(*opened) : tl::unexpected(opened.error().error);
+        opened ? importHomes(*opened) : std::unexpected(opened.error().error);
     if (cluster) {
         enterSignIn(cluster->plan.ssh, m_user, m_homes);
         // The user has just signed in, which is better evidence than a stored plan.
@@ -240,7 +240,7 @@ Result<> RemoteImport::addHomes(const Host &host, const HostResult &result)
         return fail(lastErrorLine(result->errors).remove(u"node.sh: "_s), host.name);
     Result<QList<HomeInMemory>> sentHomes = parseSentHomes(result->output, host.name);
     if (!sentHomes)
-        return tl::unexpected(sentHomes.error());
+        return std::unexpected(sentHomes.error());
     if (!host.ports.isEmpty())
         removeServersOfOtherClusters(*sentHomes, host.name, host.ports);
     QStringList clusterDomains;

@@ -196,7 +196,7 @@ Result<QList<KnownError>> readKnownErrors(const QByteArray &bytes, const QString
     QList<KnownError> errors;
     for (const QDomElement &element : xml.children(xml.root()))
         errors.append(readKnownError(xml, element));
-    return xml.result().map([&errors] { return errors; });
+    return xml.result().transform([&errors] { return errors; });
 }
 
 const QList<KnownError> &knownErrors()

@@ -83,7 +83,7 @@ Result<LogFacts> readLog(const QStringList &files)
     for (; first > 0; --first) {
         NodeLog log;
         if (const Result<> read = log.readFile(files[first]); !read)
-            return tl::unexpected(read.error());
+            return std::unexpected(read.error());
         if (!log.facts().run.isKnown())
             continue;
         if (first == newestFileIndex)
@@ -93,7 +93,7 @@ Result<LogFacts> readLog(const QStringList &files)
     NodeLog log;
     for (const QString &path : files.sliced(qMax(qsizetype(0), first))) {
         if (const Result<> read = log.readFile(path); !read)
-            return tl::unexpected(read.error());
+            return std::unexpected(read.error());
     }
     return log.facts();
 }

@@ -247,7 +247,7 @@ Result<RolloutResult> performRollout(Rollout &run, const RolloutPhases &phases)
     }
     run.showActivity({}, {});
     run.result.outcome = outcomeOfRollout(run);
-    return finished.map([&run] {
+    return finished.transform([&run] {
         return RolloutResult{run.result,    run.indexReport, run.hasIndexGap,
                              run.diagnosis, run.hostChecks,  run.databaseRefusals};
     });

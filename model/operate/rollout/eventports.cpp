@@ -119,7 +119,7 @@ NodeResult<> EventPorts::closeFor(const StepBatch &batch)
             const QString text = Text::tr("The event ports of %1 could not be closed: %2")
                                      .arg(nodes[i], failure->cause);
             if (closesAll && m_run.result.status == DeploymentResult::Status::Done)
-                result = tl::unexpected(NodeFailure{text, failure->remedy});
+                result = std::unexpected(NodeFailure{text, failure->remedy});
             else
                 m_run.progressForNode(nodes[i]).warnings.append(text);
             continue;

@@ -55,7 +55,7 @@ NodeResult<> requireRunningIndexers(const Rollout &run)
         const NodeInstallation *node = run.installed.find(indexer.id);
         if (node == nullptr ||
             serverStateOf({*node, run.observations[indexer.id]}) != ServerState::Running)
-            return tl::unexpected(
+            return std::unexpected(
                 NodeFailure{Text::tr("The indexer %1 is not known to be running").arg(indexer.id)});
     }
     return {};
@@ -67,7 +67,7 @@ NodeResult<> requireOpenShards(const Rollout &run)
     const ClusterDiagnosis diagnosis = diagnose(*run.input.profile, run.input.plan, run.state());
     for (const NodeDiagnosis &node : diagnosis.nodes) {
         if (node.state == ServerState::Running && node.hasIssue(kClosedShardIssueId))
-            return tl::unexpected(NodeFailure{
+            return std::unexpected(NodeFailure{
                 Text::tr("A shard of the index is closed on %1, so no events can be indexed again")
                     .arg(node.node)});
     }
@@ -90,7 +90,7 @@ NodeResult<QString> closeIndexGaps(Rollout &run, QList<TimeSpan> gaps)
     const CancelCheck isCancelled = [&run] { return run.stopRequest() != StopRequest::None; };
     const NodeResult<AdminAccess> access = findAdminAccess(run.state(), run.input, isCancelled);
     if (!access)
-        return tl::unexpected(access.error());
+        return std::unexpected(access.error());
     if (run.callbacks.reportPhase)
         run.callbacks.reportPhase(Text::tr("Indexing the events again"));
     run.showActivity({}, {});
@@ -103,10 +103,10 @@ NodeResult<QString> closeIndexGaps(Rollout &run, QList<TimeSpan> gaps)
                 {.canCheck = run.input.plan.eventStore.kind != EventStoreKind::HBase,
                  .isCancelled = isCancelled});
     if (!result)
-        return tl::unexpected(result.error());
+        return std::unexpected(result.error());
     setAdminPasswordRefused(run.input, false);
     if (*result == ReindexResult::Unfinished)
-        return tl::unexpected(NodeFailure{
+        return std::unexpected(NodeFailure{
             Text::tr("The servers were asked to index them again, but searches had not found all "
                      "of them when the wait ended")});
     recordInHistory(run, historyLines(u"reindexed"_s, gaps));

@@ -91,7 +91,7 @@ Result<> scheduleServers(Rollout &run)
         const auto scheduleRestart = isFullStop ? scheduleFullStop : scheduleRollingRestart;
         return scheduleRestart(run.input.plan, run.state(), nodes,
                                findInterruptedOperation(run.installed, run.operationName()))
-            .map([&run](const Schedule &scheduled) { run.setSchedule(scheduled); });
+            .transform([&run](const Schedule &scheduled) { run.setSchedule(scheduled); });
     }
     run.setSchedule(run.operation == HostOperation::Start
                         ? scheduleStart(run.input.plan, run.state(), nodes)

@@ -54,6 +54,6 @@ struct TransportError {
     QString text() const { return remedy.isEmpty() ? cause : cause + u". "_s + remedy; }
 };
 
-using HostResult = tl::expected<ScriptOutput, TransportError>;
+using HostResult = std::expected<ScriptOutput, TransportError>;
 
 } // namespace das

@@ -193,12 +193,12 @@ HostResult toHostResult(const HostShellReply &reply, const QString &user)
         (reply.state != SudoRefused && result.exitCode == 0))
         return result;
     if (reply.state == Interrupted)
-        return tl::unexpected(TransportError{TransportError::Kind::ConnectionLost,
-                                             Text::tr("The connection to the host was lost")});
+        return std::unexpected(TransportError{TransportError::Kind::ConnectionLost,
+                                              Text::tr("The connection to the host was lost")});
     // If standard error is empty, look for the cause of the failure in standard output. A login
     // shell such as nologin prints its refusal there.
     const bool hasErrors = !result.errors.trimmed().isEmpty();
-    return tl::unexpected(asSignInRefusal(explainSshError(
+    return std::unexpected(asSignInRefusal(explainSshError(
         hasErrors ? result.errors : QString::fromUtf8(result.output.right(kMaxErrorOutputBytes)),
         user)));
 }
@@ -236,7 +236,7 @@ QString passwordQuestion(PasswordKind kind, const QString &host)
 struct SshTransport::Job {
     HostCommand command;
     QString questionFile; ///< The file in which the askpass script records an open question.
-    HostResult result = tl::unexpected(TransportError());
+    HostResult result = std::unexpected(TransportError());
     bool isPending = true;
     bool usesSharedConnection = true;
     bool wasSshPasswordAvailable = false;
@@ -251,7 +251,7 @@ struct SshTransport::Job {
     /// Ends the job without running it, and without a question about a password.
     void refuse(const TransportError &refusal)
     {
-        result = tl::unexpected(refusal);
+        result = std::unexpected(refusal);
         question = {};
         isPending = false;
         wasSshPasswordAvailable = true;
@@ -319,7 +319,7 @@ QList<HostResult> SshTransport::run(const QList<HostCommand> &commands,
     for (const Job &job : std::as_const(jobs)) {
         if (job.isPending && !m_folderWriteResult)
             results.append(
-                tl::unexpected(TransportError{.cause = m_folderWriteResult.error().text()}));
+                std::unexpected(TransportError{.cause = m_folderWriteResult.error().text()}));
         else
             results.append(job.result);
         // Remember a denied SSH sign-in, so that it is not tried again. A denial by sudo is not
@@ -374,7 +374,7 @@ SshTransport::Connection SshTransport::connectToJumpHosts(const QStringList &rou
         known != m_jumpConnections.cend() && (!*known || QFile::exists(**known)))
         return *known;
     m_jumpConnections.insert(
-        key, tl::unexpected(TransportError{
+        key, std::unexpected(TransportError{
                  .cause = Text::tr("The jump hosts of your SSH configuration form a loop")}));
     QStringList earlierHosts = route.first(route.size() - 1);
     if (earlierHosts.isEmpty())
@@ -385,7 +385,7 @@ SshTransport::Connection SshTransport::connectToJumpHosts(const QStringList &rou
     Connection connection =
         connectToJumpHosts(earlierHosts, isCancelled).and_then([&](const QString &proxy) {
             return signInToJumpHost(route.last(), proxy, isCancelled)
-                .map_error([&route](TransportError refusal) {
+                .transform_error([&route](TransportError refusal) {
                     refusal.cause = Text::tr("Jump host %1: %2").arg(route.last(), refusal.cause);
                     return refusal;
                 });
@@ -416,7 +416,7 @@ SshTransport::Connection SshTransport::signInToJumpHost(const QString &jumpHost,
             .environment = sshEnvironment(passwordFile, questionFile)};
         const ProcessCallResult exit = runProcessCalls({call}, isCancelled).first();
         if (exit.reason != ProcessCallResult::Reason::Exited)
-            return tl::unexpected(explainAbortedCall(exit, call));
+            return std::unexpected(explainAbortedCall(exit, call));
         if (exit.code == 0)
             return controlPath;
         const OpenQuestion question =
@@ -430,7 +430,7 @@ SshTransport::Connection SshTransport::signInToJumpHost(const QString &jumpHost,
                       !trust({{jumpHost, question.fingerprint, true}}))
             break;
     }
-    return tl::unexpected(asSignInRefusal(refusal));
+    return std::unexpected(asSignInRefusal(refusal));
 }
 
 /// Returns true if the user has just entered a password for `jumpHost`.
@@ -560,7 +560,7 @@ void SshTransport::handleSshResult(Job &job, const ProcessCall &call, ProcessCal
     job.wasSignInDenied = false;
     job.question = {};
     if (exit.reason != ProcessCallResult::Reason::Exited) {
-        job.result = tl::unexpected(explainAbortedCall(exit, call));
+        job.result = std::unexpected(explainAbortedCall(exit, call));
         return;
     }
     Login &login = loginFor(job.command);
@@ -572,7 +572,7 @@ void SshTransport::handleSshResult(Job &job, const ProcessCall &call, ProcessCal
         takeOpenQuestion(job.questionFile, userFor(job.command));
     if (question && !job.result) {
         job.question = *question;
-        job.result = tl::unexpected(question->refusal);
+        job.result = std::unexpected(question->refusal);
     }
     job.wasSignInDenied = reply.state == NotStarted && !job.result && isDenial(job.result.error());
     const bool wasSudoPasswordSent = !job.options.sudoPassword.isEmpty();
@@ -586,7 +586,7 @@ void SshTransport::handleSshResult(Job &job, const ProcessCall &call, ProcessCal
     } else if (reply.state == SudoRefused && wasSudoPasswordSent) {
         login.sudoRefusal = job.result.error();
     } else if (reply.state == SudoRefused && login.sudoRefusal) {
-        job.result = tl::unexpected(*login.sudoRefusal);
+        job.result = std::unexpected(*login.sudoRefusal);
     } else if (reply.state == NotStarted && !question && login.jumpControlPath.isEmpty() &&
                job.usesSharedConnection && mayHideJumpHostError(reply.result.errors)) {
         job.usesSharedConnection = false;

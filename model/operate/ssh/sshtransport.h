@@ -111,7 +111,7 @@ private:
     };
 
     /// The control socket of a connection, or the reason why there is none.
-    using Connection = tl::expected<QString, TransportError>;
+    using Connection = std::expected<QString, TransportError>;
 
     void findJumpHosts(const QList<Job> &jobs, const CancelCheck &isCancelled);
     /// Returns the connection to the last of `route`, after signing in to each jump host that is

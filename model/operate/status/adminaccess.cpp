@@ -55,7 +55,7 @@ NodeResult<AdminAccess> findAdminAccess(const ClusterState &state, const Deploym
 {
     const QString password = input.secrets.value(kAdminPasswordName);
     if (password.isEmpty())
-        return tl::unexpected(
+        return std::unexpected(
             NodeFailure{Text::tr("This computer does not have the administrator's password")});
     for (const NodePlan &planned : input.plan.nodesWith(Role::Dashboard) + input.plan.nodes) {
         const NodeState *node = state.find(planned.id);
@@ -66,7 +66,7 @@ NodeResult<AdminAccess> findAdminAccess(const ClusterState &state, const Deploym
         if (node->openPorts.value_or(QList<int>()).contains(access.port("https"_L1)))
             return access;
     }
-    return tl::unexpected(NodeFailure{Text::tr("No running server listens on its HTTPS port")});
+    return std::unexpected(NodeFailure{Text::tr("No running server listens on its HTTPS port")});
 }
 
 } // namespace das

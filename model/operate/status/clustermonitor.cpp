@@ -32,7 +32,7 @@ NodeResult<MeasuredTable> withNewestRecord(MeasuredTable table, const RestClient
             continue;
         const NodeResult<QDateTime> timestamp = client.findRecord(table.name, period);
         if (!timestamp)
-            return tl::unexpected(timestamp.error());
+            return std::unexpected(timestamp.error());
         if (!timestamp->isValid())
             break;
         table.newestRecordTime = *timestamp;
@@ -46,7 +46,7 @@ NodeResult<MeasuredTable> knownOrNewTable(const QString &name, const RestClient 
     const auto known = std::ranges::find(previous.tables, name, &MeasuredTable::name);
     if (known != previous.tables.end())
         return *known;
-    return client.hasSummaries(name).map([&name](bool hasSummaries) {
+    return client.hasSummaries(name).transform([&name](bool hasSummaries) {
         return MeasuredTable{name, hasSummaries ? TableKind::Summaries : TableKind::Events};
     });
 }
@@ -61,7 +61,7 @@ NodeResult<TableMeasurement> measureTables(const RestClient &client,
     TableMeasurement measurement{.time = QDateTime::currentDateTimeUtc()};
     const NodeResult<QStringList> names = client.tableNames();
     if (!names)
-        return tl::unexpected(names.error());
+        return std::unexpected(names.error());
     for (const QString &name : *names) {
         if (deadline.hasExpired())
             break;
@@ -70,7 +70,7 @@ NodeResult<TableMeasurement> measureTables(const RestClient &client,
                 return withNewestRecord(known, client, measurement.time);
             });
         if (!table)
-            return tl::unexpected(table.error());
+            return std::unexpected(table.error());
         measurement.tables.append(*table);
     }
     measurement.skippedTableCount = int(names->size() - measurement.tables.size());
@@ -227,7 +227,7 @@ NodeResult<TableMeasurement> ClusterMonitor::askForTables()
     return findAdminAccess(m_state, m_input, m_isCancelled)
         .and_then([&](const AdminAccess &access) -> NodeResult<TableMeasurement> {
             if (isAdminPasswordRefused(m_input))
-                return tl::unexpected(NodeFailure{
+                return std::unexpected(NodeFailure{
                     Text::tr("The administrator's password was refused. It is tried again when it "
                              "changes, or with a test event")});
             // The request would hang, or make the server log an error.
@@ -235,7 +235,7 @@ NodeResult<TableMeasurement> ClusterMonitor::askForTables()
                  findServiceIssues(m_state.services.value_or(QList<ServiceState>()))) {
                 if (outage.failingFunctions.testAnyFlags(ClusterFunction::Receiving |
                                                          ClusterFunction::Storing))
-                    return tl::unexpected(NodeFailure{outage.message});
+                    return std::unexpected(NodeFailure{outage.message});
             }
             return measureTables(RestClient(access, kRequestTimeLimit), m_state.tables);
         });

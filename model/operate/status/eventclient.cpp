@@ -36,20 +36,21 @@ NodeResult<BinaryReply> readSessionIdReply(ServerConnection &connection)
         .and_then([&](const QByteArray &length) {
             return connection.read(qFromBigEndian<qint32>(length.data()));
         })
-        .map([](const QByteArray &id) { return BinaryReply{BinaryReply::Session, id}; });
+        .transform([](const QByteArray &id) { return BinaryReply{BinaryReply::Session, id}; });
 }
 
 NodeResult<BinaryReply> readExceptionReply(ServerConnection &connection)
 {
     const NodeResult<QByteArray> lengthHeaderBytes = connection.read(8);
     if (!lengthHeaderBytes)
-        return tl::unexpected(lengthHeaderBytes.error());
+        return std::unexpected(lengthHeaderBytes.error());
     return connection
         .read(qFromBigEndian<qint32>(lengthHeaderBytes->data())) // Skips the class name.
         .and_then([&](const QByteArray &) {
             return connection.read(qFromBigEndian<qint32>(lengthHeaderBytes->data() + 4));
         })
-        .map([](const QByteArray &text) { return BinaryReply{BinaryReply::Exception, text}; });
+        .transform(
+            [](const QByteArray &text) { return BinaryReply{BinaryReply::Exception, text}; });
 }
 
 /// Sends one request of WSO2's binary event protocol and returns the server's reply. Fails if the
@@ -61,11 +62,11 @@ NodeResult<BinaryReply> sendRequestAndReadReply(ServerConnection &connection,
     connection.write(char(request) + lengthPrefixed(body));
     const NodeResult<QByteArray> kind = connection.read(1);
     if (!kind)
-        return tl::unexpected(kind.error());
+        return std::unexpected(kind.error());
     if (kind->front() == BinaryReply::Exception)
         return readExceptionReply(connection);
     if (kind->front() != expected)
-        return tl::unexpected(connection.unexpectedResponseFailure());
+        return std::unexpected(connection.unexpectedResponseFailure());
     return expected == BinaryReply::Session ? readSessionIdReply(connection) : BinaryReply{};
 }
 
@@ -88,7 +89,7 @@ QByteArray encodeEvent(const QString &receiver, const QString &token)
 NodeResult<bool> EventClient::canSignIn() const
 {
     ServerConnection connection = m_access.connectionTo("binary.ssl"_L1);
-    return signIn(connection).map([&](const QByteArray &session) {
+    return signIn(connection).transform([&](const QByteArray &session) {
         if (!session.isEmpty())
             signOut(connection, session);
         return !session.isEmpty();
@@ -100,10 +101,10 @@ NodeResult<> EventClient::send(const QString &receiver, const QString &token) co
     ServerConnection signInConnection = m_access.connectionTo("binary.ssl"_L1);
     const NodeResult<QByteArray> session = signIn(signInConnection);
     if (!session)
-        return tl::unexpected(session.error());
+        return std::unexpected(session.error());
     if (session->isEmpty())
-        return tl::unexpected(NodeFailure{Text::tr("The password is no longer accepted"),
-                                          Text::tr("Send the test event again")});
+        return std::unexpected(NodeFailure{Text::tr("The password is no longer accepted"),
+                                           Text::tr("Send the test event again")});
     ServerConnection connection = m_access.connectionTo("binary"_L1);
     const NodeResult<BinaryReply> reply = connection.open().and_then([&] {
         return sendRequestAndReadReply(connection, BinaryRequestType::Publish,
@@ -113,9 +114,9 @@ NodeResult<> EventClient::send(const QString &receiver, const QString &token) co
     });
     signOut(signInConnection, *session);
     if (!reply)
-        return tl::unexpected(reply.error());
+        return std::unexpected(reply.error());
     if (reply->kind == BinaryReply::Exception)
-        return tl::unexpected(NodeFailure{
+        return std::unexpected(NodeFailure{
             Text::tr("%1 has refused the event: %2")
                 .arg(connection.endpoint(), m_access.redacted(QString::fromUtf8(reply->text))),
             Text::tr("Read the server's log")});
@@ -132,12 +133,12 @@ NodeResult<QByteArray> EventClient::signIn(ServerConnection &connection) const
             encodedLength(user) + encodedLength(password) + user + password, BinaryReply::Session);
     });
     if (!reply)
-        return tl::unexpected(reply.error());
+        return std::unexpected(reply.error());
     if (reply->kind == BinaryReply::Session)
         return reply->text;
     if (reply->text == "wrong userName or password")
         return QByteArray();
-    return tl::unexpected(NodeFailure{
+    return std::unexpected(NodeFailure{
         Text::tr("%1 could not check the password: %2")
             .arg(connection.endpoint(), m_access.redacted(QString::fromUtf8(reply->text))),
         Text::tr("Read the server's log, and test its connection to the user store")});

@@ -27,7 +27,7 @@ Result<QString> findNodeWithKey(QList<NodeState> nodes)
     };
     nodes.removeIf([&](const NodeState &node) { return certificateOf(node).isWso2Default; });
     if (nodes.isEmpty())
-        return tl::unexpected(noKeyError);
+        return std::unexpected(noKeyError);
     for (const NodeState &node : std::as_const(nodes)) {
         if (certificateOf(node).publicKey != certificateOf(nodes.first()).publicKey)
             return fail(Text::tr("%1 and %2 have different keys, so it is unknown which one the "

@@ -31,7 +31,7 @@ NodeResult<QList<TimeSpan>> periodsToReindex(const RestClient &client, const QSt
     return client.isIndexed(table).and_then([&](bool isIndexed) -> NodeResult<QList<TimeSpan>> {
         if (!isIndexed)
             return QList<TimeSpan>();
-        return client.hasSummaries(table).map([&periods](bool hasSummaries) {
+        return client.hasSummaries(table).transform([&periods](bool hasSummaries) {
             QList<TimeSpan> parts;
             for (const TimeSpan &period : periods)
                 parts += hasSummaries ? periodsOfSummaries(period) : QList{period};
@@ -45,15 +45,15 @@ NodeResult<QList<TablePeriod>> requestReindexing(const RestClient &client,
 {
     const NodeResult<QStringList> tables = client.tableNames();
     if (!tables)
-        return tl::unexpected(tables.error());
+        return std::unexpected(tables.error());
     QList<TablePeriod> requested;
     for (const QString &table : *tables) {
         const NodeResult<QList<TimeSpan>> periods = periodsToReindex(client, table, gaps);
         if (!periods)
-            return tl::unexpected(periods.error());
+            return std::unexpected(periods.error());
         for (const TimeSpan &part : *periods) {
             if (const NodeResult<> accepted = client.requestReindexing(table, part); !accepted)
-                return tl::unexpected(accepted.error());
+                return std::unexpected(accepted.error());
             requested.append({table, part});
         }
     }
@@ -103,7 +103,7 @@ ReindexResult waitUntilIndexed(const RestClient &client, QList<TablePeriod> part
 NodeResult<ReindexResult> reindex(const RestClient &client, const QList<TimeSpan> &periods,
                                   const ReindexOptions &options)
 {
-    return requestReindexing(client, periods).map([&](const QList<TablePeriod> &parts) {
+    return requestReindexing(client, periods).transform([&](const QList<TablePeriod> &parts) {
         return options.canCheck || parts.isEmpty() ? waitUntilIndexed(client, parts, options)
                                                    : ReindexResult::NotCheckable;
     });

@@ -63,19 +63,20 @@ RestClient::RestClient(AdminAccess access, std::chrono::seconds timeLimit)
 
 NodeResult<QStringList> RestClient::tableNames() const
 {
-    return request("GET /analytics/tables", {}, QJsonValue::Array).map([](const QJsonValue &list) {
-        QStringList names = list.toVariant().toStringList();
-        names.removeAll(kTestStreamName);
-        names.sort();
-        return names;
-    });
+    return request("GET /analytics/tables", {}, QJsonValue::Array)
+        .transform([](const QJsonValue &list) {
+            QStringList names = list.toVariant().toStringList();
+            names.removeAll(kTestStreamName);
+            names.sort();
+            return names;
+        });
 }
 
 NodeResult<bool> RestClient::hasSummaries(const QString &table) const
 {
     return request("GET /analytics/recordstore?table=" + QUrl::toPercentEncoding(table), {},
                    QJsonValue::String, QString())
-        .map([](const QJsonValue &store) { return store == "PROCESSED_DATA_STORE"_L1; });
+        .transform([](const QJsonValue &store) { return store == "PROCESSED_DATA_STORE"_L1; });
 }
 
 NodeResult<QDateTime> RestClient::findRecord(const QString &table, const TimeSpan &period,
@@ -91,7 +92,7 @@ NodeResult<QDateTime> RestClient::findRecord(const QString &table, const TimeSpa
                 return QDateTime();
             const QJsonValue timestamp = records[0]["timestamp"_L1];
             if (!timestamp.isDouble())
-                return tl::unexpected(
+                return std::unexpected(
                     m_access.connectionTo("https"_L1).unexpectedResponseFailure());
             return QDateTime::fromMSecsSinceEpoch(timestamp.toInteger(), Qt::UTC);
         });
@@ -100,7 +101,7 @@ NodeResult<QDateTime> RestClient::findRecord(const QString &table, const TimeSpa
 NodeResult<bool> RestClient::isIndexed(const QString &table) const
 {
     return request("GET " + pathOfTable(table) + "/schema", {}, QJsonValue::Object, QJsonObject())
-        .map([](const QJsonValue &schema) {
+        .transform([](const QJsonValue &schema) {
             return std::ranges::any_of(
                 schema["columns"_L1].toVariant().toMap(), [](const QVariant &value) {
                     const QVariantMap column = value.toMap();
@@ -122,7 +123,7 @@ NodeResult<> RestClient::requestReindexing(const QString &table, const TimeSpan 
     return request("POST " + pathOfTable(table) + "?from=" + timestampText(period.from) +
                        "&to=" + timestampText(period.to),
                    {}, QJsonValue::Object)
-        .map([](const QJsonValue & /*confirmation*/) {});
+        .transform([](const QJsonValue & /*confirmation*/) {});
 }
 
 NodeResult<bool> RestClient::isEventStored(const QString &token) const
@@ -133,7 +134,7 @@ NodeResult<bool> RestClient::isEventStored(const QString &token) const
             for (const QJsonValueConstRef record : records.toArray()) {
                 const QJsonValue storedEventToken = record["values"_L1]["token"_L1];
                 if (!storedEventToken.isString())
-                    return tl::unexpected(
+                    return std::unexpected(
                         m_access.connectionTo("https"_L1).unexpectedResponseFailure());
                 if (storedEventToken == token)
                     return true;
@@ -144,7 +145,7 @@ NodeResult<bool> RestClient::isEventStored(const QString &token) const
 
 NodeResult<bool> RestClient::isEventIndexed(const QString &token) const
 {
-    return countMatches(kTestStreamName, u"token:%1"_s.arg(token)).map([](qint64 count) {
+    return countMatches(kTestStreamName, u"token:%1"_s.arg(token)).transform([](qint64 count) {
         return count > 0;
     });
 }
@@ -159,7 +160,7 @@ NodeResult<SparkAnswer> RestClient::queryWithSpark(const QString &token) const
                         {"Content-Type: text/xml; charset=UTF-8", R"(SOAPAction: "urn:execute")"},
                         kSparkRequest.arg(kTestStreamName, token).toUtf8());
     if (!response)
-        return tl::unexpected(response.error());
+        return std::unexpected(response.error());
     const QString fault = soapValues(response->body, u"faultstring"_s).value(0);
     if (response->status == 404 || fault.startsWith("The service cannot be found"_L1))
         return SparkAnswer::NotOffered;
@@ -167,7 +168,7 @@ NodeResult<SparkAnswer> RestClient::queryWithSpark(const QString &token) const
         return soapValues(response->body, u"columnValues"_s).contains(token)
                    ? SparkAnswer::Found
                    : SparkAnswer::NotFound;
-    return tl::unexpected(
+    return std::unexpected(
         NodeFailure{Text::tr("The Spark query has failed (HTTP status %1): %2")
                         .arg(QString::number(response->status), m_access.redacted(fault)),
                     Text::tr("Read the log of the analyzer that leads Spark")});
@@ -178,7 +179,7 @@ NodeResult<qint64> RestClient::countMatches(const QString &table, const QString 
     const QJsonObject search{{u"tableName"_s, table}, {u"query"_s, query}};
     return request("POST /analytics/search_count",
                    QJsonDocument(search).toJson(QJsonDocument::Compact), QJsonValue::Double)
-        .map([](const QJsonValue &count) { return count.toInteger(); });
+        .transform([](const QJsonValue &count) { return count.toInteger(); });
 }
 
 NodeResult<HttpResponse> RestClient::sendHttpRequest(ServerConnection &connection,
@@ -197,10 +198,10 @@ NodeResult<HttpResponse> RestClient::sendHttpRequest(ServerConnection &connectio
         return connection.readToEnd();
     });
     if (!responseBytes)
-        return tl::unexpected(responseBytes.error());
+        return std::unexpected(responseBytes.error());
     const std::optional<HttpResponse> response = parseHttpResponse(*responseBytes);
     if (!response)
-        return tl::unexpected(connection.unexpectedResponseFailure());
+        return std::unexpected(connection.unexpectedResponseFailure());
     return *response;
 }
 
@@ -213,7 +214,7 @@ NodeResult<QJsonValue> RestClient::request(const QByteArray &methodAndPath, cons
         sendHttpRequest(connection, methodAndPath,
                         {"Accept: application/json", "Content-Type: application/json"}, body);
     if (!response)
-        return tl::unexpected(response.error());
+        return std::unexpected(response.error());
     const QJsonValue value = parseJsonValue(response->body);
     if (response->status == 200 && value.type() == type)
         return value;
@@ -221,14 +222,14 @@ NodeResult<QJsonValue> RestClient::request(const QByteArray &methodAndPath, cons
     if (response->status == 404 && !message.isEmpty() && !valueIfMissing.isUndefined())
         return valueIfMissing;
     if (response->status == 401 || message == "User is not authenticated!"_L1)
-        return tl::unexpected(m_access.accessDeniedFailure());
+        return std::unexpected(m_access.accessDeniedFailure());
     const QString status = QString::number(response->status);
     if (!message.isEmpty())
-        return tl::unexpected(
+        return std::unexpected(
             NodeFailure{Text::tr("The REST API at %1 reports an error (HTTP status %2): %3")
                             .arg(connection.endpoint(), status, m_access.redacted(message)),
                         Text::tr("Read the server's log")});
-    return tl::unexpected(
+    return std::unexpected(
         NodeFailure{Text::tr("The REST API at %1 does not respond as expected (HTTP status %2)")
                         .arg(connection.endpoint(), status),
                     Text::tr("Check that the server has deployed analytics.war")});

@@ -36,12 +36,12 @@ NodeResult<> ServerConnection::open()
     if (m_socket.connectToAddress(m_server.address, m_port))
         return {};
     if (m_socket.failure() == SocketFailure::Refused)
-        return tl::unexpected(NodeFailure{
+        return std::unexpected(NodeFailure{
             Text::tr("%1 refuses the connection").arg(endpoint()),
             Text::tr("Check that the server has finished starting, that its port offset is the one "
                      "in the plan, and that no firewall rejects the port")});
     const QString errorText = m_socket.errorText();
-    return tl::unexpected(NodeFailure{
+    return std::unexpected(NodeFailure{
         Text::tr("This computer cannot connect to %1: %2")
             .arg(endpoint(), errorText.isEmpty() ? Text::tr("no response") : errorText),
         Text::tr("Open port %1 for this computer in the firewall, or use a computer in the "
@@ -56,8 +56,8 @@ NodeResult<> ServerConnection::openEncrypted()
     if (m_socket.startTls(std::nullopt)) // checkCertificate() verifies the server.
         return checkCertificate();
     if (m_socket.isConnected())
-        return tl::unexpected(noResponseFailure());
-    return tl::unexpected(NodeFailure{
+        return std::unexpected(noResponseFailure());
+    return std::unexpected(NodeFailure{
         Text::tr("The TLS handshake with %1 has failed: %2").arg(endpoint(), m_socket.errorText()),
         Text::tr("Check that the server listens on this port, and that it offers TLS 1.2")});
 }
@@ -75,13 +75,13 @@ NodeResult<> ServerConnection::checkCertificate() const
     const QString fingerprint = QString::fromLatin1(
         serverCertificate.digest(QCryptographicHash::Sha256).toHex(':').toUpper());
     if (m_server.certificate.isEmpty())
-        return tl::unexpected(NodeFailure{
+        return std::unexpected(NodeFailure{
             Text::tr("The password was not sent to %1, because this computer does not trust its "
                      "certificate (SHA-256 %2), and the node's keystore could not be read")
                 .arg(endpoint(), fingerprint),
             Text::tr("Use a keystore in the JKS format, or a certificate that this computer trusts "
                      "for the node's address or host name")});
-    return tl::unexpected(NodeFailure{
+    return std::unexpected(NodeFailure{
         Text::tr("The password was not sent to %1, because its certificate (SHA-256 %2) is not the "
                  "one in the node's keystore, and this computer does not trust it")
             .arg(endpoint(), fingerprint),
@@ -97,10 +97,10 @@ void ServerConnection::write(const QByteArray &bytes)
 NodeResult<QByteArray> ServerConnection::read(qint64 size)
 {
     if (size < 0 || size > kMaxResponseBytes)
-        return tl::unexpected(unexpectedResponseFailure());
+        return std::unexpected(unexpectedResponseFailure());
     QByteArray bytes = m_socket.read(size);
     if (bytes.size() < size)
-        return tl::unexpected(noResponseFailure());
+        return std::unexpected(noResponseFailure());
     return bytes;
 }
 
@@ -108,10 +108,10 @@ NodeResult<QByteArray> ServerConnection::readToEnd()
 {
     QByteArray bytes = m_socket.read(kMaxResponseBytes);
     if (bytes.size() == kMaxResponseBytes)
-        return tl::unexpected(unexpectedResponseFailure());
+        return std::unexpected(unexpectedResponseFailure());
     const bool hasConnectionEnded = !m_socket.errorText().isEmpty();
     if (bytes.isEmpty() || !hasConnectionEnded)
-        return tl::unexpected(noResponseFailure());
+        return std::unexpected(noResponseFailure());
     return bytes;
 }
 

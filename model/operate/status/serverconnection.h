@@ -14,7 +14,7 @@ namespace das {
 /// The result of an operation on a node: either a value, or a NodeFailure with the cause and advice
 /// for the user.
 template <typename T = void>
-using NodeResult = tl::expected<T, NodeFailure>;
+using NodeResult = std::expected<T, NodeFailure>;
 
 /// Describes how to reach a node's server, and how to recognize it.
 struct ServerIdentity {

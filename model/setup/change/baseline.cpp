@@ -137,11 +137,11 @@ Error missingFilesError(const NodePlan &node)
 Result<NodeFiles> openBaseline(const Baseline &baseline, const ProductProfile &profile)
 {
     if (baseline.kind == BaselineKind::Missing)
-        return tl::unexpected(missingFilesError(baseline.node));
+        return std::unexpected(missingFilesError(baseline.node));
     if (baseline.kind == BaselineKind::Node)
         return findProductMismatch(*baseline.sentFiles, profile)
             .and_then([&baseline](const std::optional<Error> &mismatch) -> Result<NodeFiles> {
-                return mismatch ? tl::unexpected(*mismatch) : NodeFiles::read(baseline.sentFiles);
+                return mismatch ? std::unexpected(*mismatch) : NodeFiles::read(baseline.sentFiles);
             });
     return (baseline.kind != BaselineKind::Pack ? openFolderOfNode(baseline, profile)
                                                 : openPackOfProduct(profile, baseline.path))
@@ -153,7 +153,7 @@ Result<std::optional<Error>> findProductMismatch(const PackSource &pack,
 {
     const Result<RecognisedPack> recognisedPack = recognisePack(pack, profile.id);
     if (!recognisedPack)
-        return tl::unexpected(recognisedPack.error());
+        return std::unexpected(recognisedPack.error());
     const QString versionFilePath = pack.describe(u"bin/version.txt"_s);
     if (recognisedPack->profile == nullptr)
         return Error{recognisedPack->errorMessage, versionFilePath};
@@ -173,9 +173,9 @@ Result<std::unique_ptr<PackSource>> openPackOfProduct(const ProductProfile &prof
         return pack;
     const Result<std::optional<Error>> mismatchError = findProductMismatch(**pack, profile);
     if (!mismatchError)
-        return tl::unexpected(mismatchError.error());
+        return std::unexpected(mismatchError.error());
     if (*mismatchError)
-        return tl::unexpected(**mismatchError);
+        return std::unexpected(**mismatchError);
     return pack;
 }
 

@@ -174,7 +174,7 @@ Result<NodeFiles> ChangeCalculator::openPack(bool isForBundle)
 {
     if (m_pack)
         return *m_pack;
-    return openBaseline({{}, m_input.source}, m_profile).map([&](const NodeFiles &pack) {
+    return openBaseline({{}, m_input.source}, m_profile).transform([&](const NodeFiles &pack) {
         m_pack = isForBundle && pack.hasRecord() ? pack.asProductPack() : pack;
         m_packApplier.emplace(m_profile, m_input.plan, m_pack->current(),
                               FileOrigin{.isNew = true});
@@ -189,7 +189,7 @@ Result<ChangeSet> ChangeCalculator::uncheckedChangesFor(const Baseline &baseline
                                         ? openPack(baseline.isForBundle)
                                         : openBaseline(baseline, m_profile);
     if (!files)
-        return tl::unexpected(files.error());
+        return std::unexpected(files.error());
     const bool isNewNode =
         baseline.kind == BaselineKind::Pack ||
         (!files->hasRecord() && hasOriginalSettings(files->current(), m_profile));
@@ -323,11 +323,11 @@ Result<ChangeSet> ChangeCalculator::changesOfNewNodeFromPeer(const NodePlan &nod
     const Result<NodeFiles> original =
         files.sentFiles() == nullptr ? files : openPack(/*isForBundle=*/false);
     if (!original)
-        return tl::unexpected(original.error());
+        return std::unexpected(original.error());
     const NodePlan &peerNode = peer.baseline.node;
     if (const Result<> vaultCheck = checkPlannedVaultExists(m_input, peer.files, peerNode.id);
         !vaultCheck)
-        return tl::unexpected(vaultCheck.error());
+        return std::unexpected(vaultCheck.error());
     // The values that belong to the peer alone, such as its heap size, are the model for the node.
     const QStringList importedSettings = peerNode.id == node.id
                                              ? peerNode.importedSettings
@@ -339,7 +339,7 @@ Result<ChangeSet> ChangeCalculator::changesOfNewNodeFromPeer(const NodePlan &nod
                                            node);
             });
     if (!copies)
-        return tl::unexpected(copies.error());
+        return std::unexpected(copies.error());
 
     OverlayPack start(original->current());
     // Over SSH, the first comparison finds the peer, and knows only the names of its jars.
@@ -383,7 +383,7 @@ Result<ChangeSet> ChangeCalculator::changesOfNewNodeFromPeer(const NodePlan &nod
                                              withChanges(original->current(), planned), changes);
             return addCopiedFiles(m_profile, m_input.plan, peerNode, peer.files, *copies,
                                   original->current(), changes)
-                .map([&changes] { return changes; });
+                .transform([&changes] { return changes; });
         });
 }
 
@@ -451,7 +451,7 @@ Result<> forEachNode(ChangeCalculator &calculator, const QList<Baseline> &baseli
             return fail(Text::tr("stopped; nothing was changed"));
         const Result<ChangeSet> changes = calculator.changesFor(baselines[index]);
         if (!changes)
-            return tl::unexpected(changes.error());
+            return std::unexpected(changes.error());
         if (Result<> result = task(index, *changes); !result)
             return result;
     }

@@ -98,7 +98,7 @@ Result<FileEditResult> FileEditor::apply(const QList<EditOp> &ops)
     for (const EditOp &op : ops.sliced(cachedEditCount)) {
         Result<PartlyEditedFile> state = applyEdit(m_fileAfterEachEdit.back(), op);
         if (!state)
-            return tl::unexpected(state.error());
+            return std::unexpected(state.error());
         m_appliedEdits.append(op);
         m_fileAfterEachEdit.push_back(std::move(*state));
     }
@@ -125,7 +125,7 @@ Result<FileEditor::PartlyEditedFile> FileEditor::applyEdit(PartlyEditedFile stat
 {
     const Result<QList<TextEdit>> edits = planEdit(m_documentKind, state.source, op);
     if (!edits)
-        return tl::unexpected(edits.error());
+        return std::unexpected(edits.error());
     if (edits->isEmpty())
         return state;
     Change change{op.id,
@@ -141,7 +141,7 @@ Result<FileEditor::PartlyEditedFile> FileEditor::applyEdit(PartlyEditedFile stat
         change.before = op.secret ? kMaskedPassword : withPasswordsMasked(*oldValue);
     Result<SourceText> editedText = state.source.withEdits(*edits);
     if (!editedText)
-        return tl::unexpected(editedText.error());
+        return std::unexpected(editedText.error());
     state.source = std::move(*editedText);
     for (ChangeWithFileOffset &positionedChange : state.changes)
         positionedChange.offset = offsetAfterEdits(positionedChange.offset, *edits);

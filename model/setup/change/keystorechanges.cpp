@@ -75,7 +75,7 @@ Result<> addCertificateToTruststore(const ProductProfile &profile, const PackSou
     }
     const Result<std::optional<PackFile>> file = pack.read(path);
     if (!file)
-        return tl::unexpected(file.error());
+        return std::unexpected(file.error());
     const PackFile truststore = file->value_or(PackFile());
     const QList<KeystoreEntry> entries =
         readJksEntries(truststore.bytes).value_or(QList<KeystoreEntry>());
@@ -183,7 +183,7 @@ Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
     const QString path = relativeKeystorePath(profile, kInstalledKeystoreLocation);
     const Result<std::optional<PackFile>> installed = pack.read(path);
     if (!installed)
-        return tl::unexpected(installed.error());
+        return std::unexpected(installed.error());
     const bool isInstalled = isKeystoreInstalled(profile, pack, key.bytes);
     if (!isInstalled && !password.comesFromUser())
         changes.refusalReason = Text::tr("%1 is missing. Enter the keystore password on the "

@@ -10,7 +10,7 @@ Result<NodeFiles> NodeFiles::read(std::shared_ptr<const PackSource> files)
 {
     const Result<std::optional<PackFile>> text = files->read(kRecordPath);
     if (!text)
-        return tl::unexpected(text.error());
+        return std::unexpected(text.error());
     const std::optional<NodeRecord> record = *text ? parseNodeRecord((*text)->bytes) : NodeRecord();
     if (!record)
         return fail(Text::tr("is damaged. Install the node's last bundle again, or delete this "

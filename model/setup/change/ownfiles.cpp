@@ -89,7 +89,7 @@ Result<Passwords> passwordsForOwnFiles(const DeploymentInput &input, const NodeP
     // The passwords of another cluster are neither kept nor used.
     if (neededNames && origin.isNew && files.hasRecord())
         *neededNames += missingRequiredPasswordNames(input.plan, {});
-    return neededNames.map([&](const QStringList &names) {
+    return neededNames.transform([&](const QStringList &names) {
         return choosePasswords(input, node, names, origin.isNew ? nullptr : &files, !origin.isNew);
     });
 }
@@ -103,7 +103,7 @@ Result<ChangeSet> withdrawAndApply(const DeploymentInput &input, const NodePlan 
     const Result<QList<FileChange>> withdrawn =
         withdrawSettings(profile, input.plan, node, files, node.importedSettings);
     if (!withdrawn)
-        return tl::unexpected(withdrawn.error());
+        return std::unexpected(withdrawn.error());
     const OverlayPack start = withChanges(files.current(), *withdrawn);
     Result<ChangeSet> changes =
         PlanApplier(profile, input.plan, start, origin).apply(node, passwords);

@@ -55,7 +55,7 @@ Result<HomeInMemory> readInstallationFolder(const ProductProfile &profile, const
     for (const QString &path : std::as_const(paths)) {
         const Result<std::optional<PackFile>> file = home.read(path);
         if (!file)
-            return tl::unexpected(file.error());
+            return std::unexpected(file.error());
         if (*file)
             copy.files.insert(path, **file);
     }
@@ -142,7 +142,7 @@ Result<> moveVaultKeystore(HomeInMemory &files, const ProductProfile &profile, c
     op.value = node.home + keystore.sliced(peer.home.size());
     QByteArray &bytes = files.files[setting.path].bytes;
     return withEditApplied(setting.kind, bytes, op, files.describe(setting.path))
-        .map([&bytes](const QByteArray &edited) { bytes = edited; });
+        .transform([&bytes](const QByteArray &edited) { bytes = edited; });
 }
 
 /// Removes from the `files` of `peer` those that `node` does not copy.
@@ -221,7 +221,7 @@ Result<> recordCopiedFile(const QString &path, const QByteArray &bytes,
 {
     const Result<std::optional<PackFile>> originalFile = originalPack.read(path);
     if (!originalFile)
-        return tl::unexpected(originalFile.error());
+        return std::unexpected(originalFile.error());
     const PackFile fileBeforeCopy = originalFile->value_or(PackFile());
     if (fileBeforeCopy.bytes == bytes)
         return {};
@@ -278,7 +278,7 @@ Result<HomeInMemory> filesToCopyFromPeer(const ProductProfile &profile, const Cl
     for (const FileChange &file : withdrawn)
         files->files[file.path].bytes = file.after;
     removeUncopiedFiles(*files, profile, plan, peer, node);
-    return moveVaultKeystore(*files, profile, peer, node).map([&files] { return *files; });
+    return moveVaultKeystore(*files, profile, peer, node).transform([&files] { return *files; });
 }
 
 NodePlan withNamesForCopiedFiles(NodePlan node, const ProductProfile &profile,

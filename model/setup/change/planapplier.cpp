@@ -106,7 +106,7 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile,
                 return failAtPlanSetting(jarVariables[u"item.where"_s], bytes.error());
             const Result<std::optional<PackFile>> jarOnNode = pack.read(path);
             if (!jarOnNode)
-                return tl::unexpected(jarOnNode.error());
+                return std::unexpected(jarOnNode.error());
             if (hasJar(pack, path, *jarOnNode, *bytes))
                 continue;
             const Change jarCopyChange{copyRule.id,
@@ -247,7 +247,7 @@ PlanApplier::PlanApplier(const ProductProfile &profile, const ClusterPlan &plan,
 Result<QStringList> PlanApplier::neededPasswordNames(const NodePlan &node)
 {
     if (const Result<> readResult = readInstalledSettings(); !readResult)
-        return tl::unexpected(readResult.error());
+        return std::unexpected(readResult.error());
     const TemplateVariables variables = m_builderWithoutSecrets->forNode(node);
     const QStringList lackingKeys = databasesLackingPassword(variables, *m_installedSettings);
     QStringList names;
@@ -275,7 +275,7 @@ Result<ChangeSet> PlanApplier::apply(const NodePlan &node, const Passwords &pass
     return readInstalledSettings()
         .and_then([&] { return setPasswords(passwords); })
         .and_then([&] { return applyEdits(node); })
-        .map([&](ChangeSet changes) {
+        .transform([&](ChangeSet changes) {
             if (m_plan.cluster.membership == Membership::KeepExisting &&
                 !m_installedSettings->isClusterMembershipConfigured)
                 changes.refusalReason = Text::tr("%1 would not join: the plan keeps the membership "
@@ -295,7 +295,7 @@ Result<> PlanApplier::readInstalledSettings()
     PackFiles files(m_pack, m_profile);
     const Home home = readHome(files, m_profile);
     if (files.error())
-        return tl::unexpected(*files.error());
+        return std::unexpected(*files.error());
     m_installedSettings = home.names;
     m_installedSettings->isManaged = m_origin.isManaged;
     m_installedSettings->isCopyOfPeer = m_origin.isCopyOfPeer;
@@ -344,7 +344,7 @@ Result<ChangeSet> PlanApplier::applyEdits(const NodePlan &node)
                 })
                 .and_then([&] { return prepareKeystoreEdits(templateVariables); });
         !validationResult)
-        return tl::unexpected(validationResult.error());
+        return std::unexpected(validationResult.error());
     const QStringList roleSystemProperties = javaPropertiesForRoles(m_profile, node.roles);
     ChangeSet changes;
     changes.nodeId = node.id;
@@ -355,17 +355,17 @@ Result<ChangeSet> PlanApplier::applyEdits(const NodePlan &node)
     for (const FileEdits &file : std::as_const(edits)) {
         if (const Result<> applyResult = applyEditsToFile(file, roleSystemProperties, changes);
             !applyResult)
-            return tl::unexpected(applyResult.error());
+            return std::unexpected(applyResult.error());
     }
     if (!m_jarsToCopy) {
         Result<QList<FileChange>> jarChanges = jarsToCopy(m_profile, templateVariables, m_pack);
         if (!jarChanges)
-            return tl::unexpected(jarChanges.error());
+            return std::unexpected(jarChanges.error());
         m_jarsToCopy = std::move(*jarChanges);
     }
     changes.files.append(*m_jarsToCopy);
     if (const Result<> addResult = addKeystoreChanges(changes); !addResult)
-        return tl::unexpected(addResult.error());
+        return std::unexpected(addResult.error());
     if (!refusedAliases.isEmpty())
         changes.refusalReason = describeVaultedPasswords(node.id, refusedAliases);
     if (changes.refusalReason.isEmpty())
@@ -389,7 +389,7 @@ Result<> PlanApplier::prepareKeystoreEdits(TemplateVariables &templateVariables)
         const Password password = findPassword(m_passwords, kKeystorePasswordName);
         Result<ClusterKey> key = readClusterKey(m_plan, password.value.value_or(QString()));
         if (!key)
-            return tl::unexpected(key.error());
+            return std::unexpected(key.error());
         m_clusterKey = std::move(*key);
     }
     templateVariables.flags[u"keystore.isPlanned"_s] =
@@ -506,7 +506,7 @@ Result<> PlanApplier::applyEditsToFile(const FileEdits &file,
 {
     const Result<CachedConfigFile *> loadResult = loadFile(file);
     if (!loadResult)
-        return tl::unexpected(loadResult.error());
+        return std::unexpected(loadResult.error());
     const bool setsNodeRoles = setsRoleSystemProperties(file, roleSystemProperties);
     CachedConfigFile &cachedFile = **loadResult;
     if (!cachedFile.editor) {
@@ -519,7 +519,7 @@ Result<> PlanApplier::applyEditsToFile(const FileEdits &file,
     if (!editResult) {
         Error error = editResult.error();
         error.file = m_pack.describe(file.path); // Not every editor names the file.
-        return tl::unexpected(error);
+        return std::unexpected(error);
     }
     if (editResult->bytes != cachedFile.originalFile.bytes)
         nodeChanges.files.append({file.path, cachedFile.originalFile.bytes, editResult->bytes,
@@ -535,7 +535,7 @@ Result<PlanApplier::CachedConfigFile *> PlanApplier::loadFile(const FileEdits &f
         return &*cacheEntry;
     const Result<std::optional<PackFile>> readResult = m_pack.read(file.path);
     if (!readResult)
-        return tl::unexpected(readResult.error());
+        return std::unexpected(readResult.error());
     const QString name = m_pack.describe(file.path);
     const bool isFileMissing = !readResult->has_value();
     if (isFileMissing && !file.isCreatedIfMissing) {
@@ -546,7 +546,7 @@ Result<PlanApplier::CachedConfigFile *> PlanApplier::loadFile(const FileEdits &f
     const PackFile originalFile = readResult->value_or(PackFile());
     const Result<SourceText> source = decodeDocument(file.kind, originalFile.bytes, name);
     if (!source)
-        return tl::unexpected(source.error());
+        return std::unexpected(source.error());
     return &*m_fileCacheByPath.insert(
         file.path, {originalFile, FileEditor(file.kind, *source), isFileMissing});
 }

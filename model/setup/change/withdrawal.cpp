@@ -218,7 +218,7 @@ Result<> takeBackEdit(const WithdrawnEdit &edit, const PackSource &current,
     const FileEdits &file = edit.file;
     const Result<SourceText> source = readDocumentToRestore(withChanges(current, changes), file);
     if (!source)
-        return tl::unexpected(source.error());
+        return std::unexpected(source.error());
     if (source->text().isEmpty())
         return {};
     const Result<SourceText> restored =
@@ -226,7 +226,7 @@ Result<> takeBackEdit(const WithdrawnEdit &edit, const PackSource &current,
             return withOriginalEntry(*source, originalText, edit);
         });
     if (!restored)
-        return tl::unexpected(restored.error());
+        return std::unexpected(restored.error());
     if (restored->text() == source->text())
         return {};
     // ciphertool.sh fails on an alias that no element has (facts: vault, ciphertool.sh).
@@ -279,7 +279,7 @@ Result<QList<FileChange>> withdrawSettings(const ProductProfile &profile, const 
     QList<FileChange> changes;
     for (const WithdrawnEdit &edit : std::as_const(withdrawn)) {
         if (const Result<> result = takeBackEdit(edit, files.current(), original, changes); !result)
-            return tl::unexpected(result.error());
+            return std::unexpected(result.error());
     }
     return changes;
 }

@@ -63,7 +63,7 @@ Result<KeyPair> exportCertificate(const QString &path, const QByteArray &keystor
     const KeyPair keyPair{
         path, inspectKeystoreCached(keystore, {}).certificate.value_or(ServerCertificate())};
     return writeFile(certificatePathForKeystore(path), keyPair.certificate.toPem(), kPublicFileMode)
-        .map([&keyPair] { return keyPair; });
+        .transform([&keyPair] { return keyPair; });
 }
 
 /// Writes the certificate file and then the keystore. In this order, a failure leaves the previous
@@ -71,7 +71,9 @@ Result<KeyPair> exportCertificate(const QString &path, const QByteArray &keystor
 Result<KeyPair> saveKeyPair(const QString &path, const QByteArray &keystore)
 {
     return exportCertificate(path, keystore).and_then([&](const KeyPair &keyPair) {
-        return writeFile(path, keystore, kPrivateFileMode).map([&keyPair] { return keyPair; });
+        return writeFile(path, keystore, kPrivateFileMode).transform([&keyPair] {
+            return keyPair;
+        });
     });
 }
 
@@ -154,7 +156,7 @@ Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &plan
     }
     const Result<ClusterKey> key = readClusterKey(plan, password);
     if (!key)
-        return tl::unexpected(key.error());
+        return std::unexpected(key.error());
     Result<QByteArray> keystore =
         key->inspection.isPkcs12 ? convertedToJks(key->bytes, password) : key->bytes;
     if (keystore && renewal == CertificateRenewal::Renew)

@@ -65,11 +65,11 @@ Result<QStringList> stageAndPlaceBundles(const DeploymentInput &input, const QSt
 {
     StagedFolder stage(folder, input);
     if (const Result<> ready = stage.check(); !ready)
-        return tl::unexpected(ready.error());
+        return std::unexpected(ready.error());
     const QList<NodePlan> &nodes = input.plan.nodes;
     const Result<QStringList> paths = temporaryBundlePaths(stage, input.plan);
     if (!paths)
-        return tl::unexpected(paths.error());
+        return std::unexpected(paths.error());
 
     QList<ChangeSet> changesOfNodes;
     const BundleStamp stamp = newBundleStamp();
@@ -87,7 +87,7 @@ Result<QStringList> stageAndPlaceBundles(const DeploymentInput &input, const QSt
     ChangeCalculator calculator(input);
     const Result<> written = forEachNode(calculator, bundleBaselines(input), writeBundle, progress);
     if (!written)
-        return tl::unexpected(written.error());
+        return std::unexpected(written.error());
     for (const BundleFile &file :
          clusterWideFiles(*input.profile, input.plan, changesOfNodes, details))
         stage.add(kClusterFolderName + u'/' + file.path, file.bytes);

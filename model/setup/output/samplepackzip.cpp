@@ -17,16 +17,16 @@ Result<QString> writeSamplePack(const QString &folder, const QString &fileName)
     for (const QString &path : samplePackFiles()) {
         const Result<std::optional<PackFile>> file = pack->read(path);
         if (!file)
-            return tl::unexpected(file.error());
+            return std::unexpected(file.error());
         files.append({topFolder + u'/' + path, (*file)->bytes, (*file)->mode});
     }
     const Result<QByteArray> zip = createZipInMemory(files);
     if (!zip)
-        return tl::unexpected(zip.error());
+        return std::unexpected(zip.error());
     if (!QDir().mkpath(folder))
         return fail(Text::tr("cannot be created"), folder);
     const QString path = folder + u'/' + (fileName.isEmpty() ? topFolder + u".zip"_s : fileName);
-    return writeFile(path, *zip, kPublicFileMode).map([&path] { return path; });
+    return writeFile(path, *zip, kPublicFileMode).transform([&path] { return path; });
 }
 
 } // namespace das

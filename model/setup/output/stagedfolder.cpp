@@ -139,7 +139,7 @@ public:
                 !movedAside)
                 return movedAside;
         }
-        return renameFile(target, destination).map([&] {
+        return renameFile(target, destination).transform([&] {
             m_movedFiles.append({destination, target});
         });
     }
@@ -327,9 +327,9 @@ Result<QStringList> StagedFolder::place()
         m_state = writeFile(addStagingPath(kExportFileListName),
                             m_fileListLinesWithHash + m_fileListLinesWithoutHash, kPublicFileMode);
     if (!m_state)
-        return tl::unexpected(m_state.error());
+        return std::unexpected(m_state.error());
     if (const Result<> pathCheck = checkTargetPaths(); !pathCheck)
-        return tl::unexpected(pathCheck.error());
+        return std::unexpected(pathCheck.error());
     const QByteArray previousFileList = readExportFileList(m_targetFolder);
     // Inner folders come first, so they are removed first.
     std::list<FolderCreationGuard> createdFolders;
@@ -342,7 +342,7 @@ Result<QStringList> StagedFolder::place()
     for (const QString &name : std::as_const(m_stagedFileNames)) {
         const bool backsUpExistingFile = mustPreserveExistingFile(name, previousFileList);
         if (const Result<> placed = fileMoves.place(name, backsUpExistingFile); !placed)
-            return tl::unexpected(placed.error());
+            return std::unexpected(placed.error());
         paths.append(m_targetFolder + u'/' + name);
         if (backsUpExistingFile)
             paths.append(paths.last() + kBackupCopySuffix);
@@ -354,7 +354,7 @@ Result<QStringList> StagedFolder::place()
             continue; // Leave files alone that no earlier export wrote.
         paths.append(path + kBackupCopySuffix);
         if (const Result<> movedAside = fileMoves.moveAside(path, paths.last()); !movedAside)
-            return tl::unexpected(movedAside.error());
+            return std::unexpected(movedAside.error());
     }
     fileMoves.keep();
     return paths;

@@ -31,7 +31,7 @@ zip_uint32_t unixZipAttributes(const BundleFile &file)
 }
 
 /// Converts a libzip error into a failure that names the file at `path`.
-tl::unexpected<Error> zipFailure(zip_error_t *error, const QString &path = {})
+std::unexpected<Error> zipFailure(zip_error_t *error, const QString &path = {})
 {
     return fail(Text::tr("cannot be added to the zip: %1").arg(zipErrorText(error)), path);
 }
@@ -89,7 +89,7 @@ Result<QByteArray> createZipInMemory(const QList<BundleFile> &files)
     zip_source_keep(target.get()); // Keep the buffer, to read the zip from it after closing.
     for (const BundleFile &file : files) {
         if (const Result<> added = addToZip(archive.get(), file); !added)
-            return tl::unexpected(added.error());
+            return std::unexpected(added.error());
     }
     if (zip_close(archive.get()) != 0)
         return zipFailure(zip_get_error(archive.get()));

@@ -362,7 +362,7 @@ Result<BundleReview> reviewBundles(const DeploymentInput &input, const QString &
                                    const ProgressCallback &progress)
 {
     const QList<Baseline> baselines = bundleBaselines(input);
-    return reviewOffline(input, baselines, progress).map([&](OfflineReview whole) {
+    return reviewOffline(input, baselines, progress).transform([&](OfflineReview whole) {
         const EarlierBundles earlier = readEarlierBundles(input, folder);
         const Passwords passwords = whole.review.passwords;
         const QStringList missingNames = namesOf(passwords, Password::State::Missing);

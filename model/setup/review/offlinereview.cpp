@@ -119,7 +119,7 @@ Result<OfflineReview> reviewOffline(const DeploymentInput &input, QList<Baseline
     markBaselines(known, state);
     markBaselines(baselines, state);
     return compareWithPlan(input, baselines, known, state, progress)
-        .map([&](Comparison comparison) {
+        .transform([&](Comparison comparison) {
             markMissedDeployments(comparison, agreement);
             findReplacements(state, input, baselines, comparison);
             review.notes = describeDifferingPasswords(input, known, comparison);

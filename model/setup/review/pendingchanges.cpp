@@ -177,7 +177,7 @@ Result<Comparison> compareWithPlan(DeploymentInput input, const QList<Baseline> 
                                                                    *state.find(changes.nodeId)));
         return Result<>();
     };
-    return forEachNode(calculator, baselines, addNode, progress).map([&] {
+    return forEachNode(calculator, baselines, addNode, progress).transform([&] {
         // The plan does not show the passwords of a node's other folder.
         comparison.isFirstAdminPassword =
             std::ranges::all_of(state.nodes, &QString::isEmpty, &NodeInstallation::otherHome) &&

@@ -177,13 +177,13 @@ Result<> compareNodes(DeploymentRun &run, const QStringList &nodes, Comparison &
     baselines.removeIf(
         [&nodes](const Baseline &baseline) { return !nodes.contains(baseline.node.id); });
     return compareWithPlan(run.input, baselines, run.baselines, run.installed)
-        .map([&comparison](const Comparison &result) { comparison = result; });
+        .transform([&comparison](const Comparison &result) { comparison = result; });
 }
 
 Result<> requestPasswords(DeploymentRun &run, const PasswordRequest &request)
 {
     if (run.callbacks.requestPasswords)
-        return run.callbacks.requestPasswords(request).map(
+        return run.callbacks.requestPasswords(request).transform(
             [&](const Secrets &secrets) { addRequestedPasswords(run.input, request, secrets); });
     if (request.names.isEmpty())
         return {};
@@ -202,7 +202,7 @@ Result<> completeComparison(DeploymentRun &run)
 {
     return (run.input.isPreview ? Result<>() : addMissingPasswords(run))
         .and_then([&run] { return finishComparison(run); })
-        .map([&run] { decideOnBundles(run); });
+        .transform([&run] { decideOnBundles(run); });
 }
 
 Result<> preparePack(DeploymentRun &run, const QStringList &localFolders)
@@ -214,7 +214,7 @@ Result<> preparePack(DeploymentRun &run, const QStringList &localFolders)
         return {};
     return checkPackFolderCanBeCopied(run.input.source, *run.input.profile, localFolders)
         .and_then([&run] { return packAsTarArchive(run.input.source); })
-        .map([&run](const InputStream &pack) { run.pack = pack; });
+        .transform([&run](const InputStream &pack) { run.pack = pack; });
 }
 
 QStringList chooseNodesToCompareAgain(DeploymentRun &run)

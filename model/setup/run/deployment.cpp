@@ -185,7 +185,7 @@ Result<> inspectFolders(FolderRun &run)
 {
     run.result.nodes.removeIf(
         [&run](const NodeProgress &node) { return run.skippedNodes.contains(node.node); });
-    return checkFoldersDiffer(run).map([&run] {
+    return checkFoldersDiffer(run).transform([&run] {
         run.inspectAll();
         // The review of a deployment names the folders of other clusters.
         if (run.isUndo())
@@ -469,7 +469,7 @@ Result<DeploymentResult> deployInFolders(const DeploymentInput &input, const Run
     run.showActivity({}, {});
     run.result.outcome = outcomeOfRun(run.result, request.kind,
                                       outcomeOfFinishedFolderRun(run.result, request.kind));
-    return finished.map([&run] { return run.result; });
+    return finished.transform([&run] { return run.result; });
 }
 
 } // namespace das

@@ -73,7 +73,7 @@ Result<> finishInterruptedChanges(DeploymentRun &run)
 Result<> readHistory(DeploymentRun &run)
 {
     // This is one phase, so that the other nodes are listed even if one cannot be reached.
-    return inspectNodes(run).map([&run] {
+    return inspectNodes(run).transform([&run] {
         run.result.history = deploymentHistory(run.installed);
         run.result.hasInterruptedUndo =
             !findInterruptedOperation(run.installed, kUndoOperationName).isEmpty();

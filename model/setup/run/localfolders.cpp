@@ -20,7 +20,7 @@ Result<DeploymentInput> inputForFolders(const QStringList &folders)
     const Result<RecognisedPack> product =
         openPack(folders.first()).and_then([](const auto &pack) { return recognisePack(*pack); });
     if (!product)
-        return tl::unexpected(product.error());
+        return std::unexpected(product.error());
     if (product->profile == nullptr)
         return fail(product->errorMessage, folders.first());
     DeploymentInput input{{}, {}, {}, product->profile};

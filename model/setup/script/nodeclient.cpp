@@ -30,12 +30,12 @@ QString describeOutputForLog(const NodeOutput &output)
 SentFiles toSentFiles(const NodeOutput &result, const QString &node)
 {
     if (result.failure)
-        return tl::unexpected(*result.failure);
+        return std::unexpected(*result.failure);
     const Result<QList<HomeInMemory>> homes = parseSentHomes(result.output, node);
     if (!homes)
-        return tl::unexpected(NodeFailure{homes.error().message});
+        return std::unexpected(NodeFailure{homes.error().message});
     if (homes->isEmpty())
-        return tl::unexpected(NodeFailure{Text::tr("The node has not sent its files")});
+        return std::unexpected(NodeFailure{Text::tr("The node has not sent its files")});
     return homes->first();
 }
 

@@ -35,7 +35,7 @@ struct NodeCommandLine {
 };
 
 /// The files that a node has sent, or the reason why it has not.
-using SentFiles = tl::expected<HomeInMemory, NodeFailure>;
+using SentFiles = std::expected<HomeInMemory, NodeFailure>;
 
 /// Runs the script in the nodes' folders on this computer. A derived class can reach the nodes
 /// in another way. `input` must outlive the object.

@@ -38,11 +38,11 @@ ProcessCall localShellCall(const ScriptCall &call)
 ScriptResult toScriptResult(const ProcessCallResult &exit, const ProcessCall &shell)
 {
     if (exit.reason != ProcessCallResult::Reason::Exited)
-        return tl::unexpected(
+        return std::unexpected(
             NodeFailure{.cause = describeAbortedCall(exit, shell), .isUnreachable = true});
     const QString errors = QString::fromUtf8(exit.errors);
     if (exit.code == kKilledExitCode || !exit.output.startsWith(kReadyLine))
-        return tl::unexpected(NodeFailure{
+        return std::unexpected(NodeFailure{
             .cause = Text::tr("node.sh has ended unexpectedly, with exit code %1").arg(exit.code),
             .remedy = lastErrorLine(errors),
             .isUnreachable = true});

@@ -31,7 +31,7 @@ struct ScriptOutput {
 };
 
 /// The result of a script, or the reason why it did not run to its end.
-using ScriptResult = tl::expected<ScriptOutput, NodeFailure>;
+using ScriptResult = std::expected<ScriptOutput, NodeFailure>;
 
 /// Runs the scripts in parallel, and returns their results in the same order. `isCancelled` is
 /// polled meanwhile, and may be empty.

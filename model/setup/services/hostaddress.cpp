@@ -31,7 +31,7 @@ Result<QHostInfo> lookUpHost(const QString &nameOrAddress, const ProbeRun &run)
                     .arg(nameOrAddress, formatSeconds(run.budget())));
 }
 
-tl::unexpected<Error> ipv6OnlyError(const QString &host)
+std::unexpected<Error> ipv6OnlyError(const QString &host)
 {
     return fail(
         Text::tr("%1 has only an IPv6 address, but the servers support only IPv4").arg(host));
@@ -43,7 +43,7 @@ Result<QStringList> resolveName(const QString &name, const ProbeRun &run)
 {
     const Result<QHostInfo> hostInfo = lookUpHost(name, run);
     if (!hostInfo)
-        return tl::unexpected(hostInfo.error());
+        return std::unexpected(hostInfo.error());
     QStringList addresses;
     for (const QHostAddress &address : hostInfo->addresses()) {
         if (address.protocol() == QAbstractSocket::IPv4Protocol &&
@@ -65,7 +65,7 @@ Result<QString> plannedOrResolvedAddress(const QString &host, const ProbeRun &ru
         return ipv6OnlyError(host);
     if (!address.isNull())
         return plannedAddressOrName;
-    return resolveName(plannedAddressOrName, run).map([](const QStringList &addresses) {
+    return resolveName(plannedAddressOrName, run).transform([](const QStringList &addresses) {
         return addresses.first();
     });
 }

@@ -31,7 +31,7 @@ Result<TableScriptsByPath> readTableScriptsIn(const PackSource &pack, const Depl
                 const Result<std::optional<PackFile>> script =
                     pack.read(folder.isEmpty() ? name : folder + u'/' + name);
                 if (!script)
-                    return tl::unexpected(script.error());
+                    return std::unexpected(script.error());
                 if (*script)
                     scripts.insert(name, (*script)->bytes);
             }
@@ -108,14 +108,14 @@ Result<> checkTableScripts(const DeploymentInput &input)
     const Result<TableScriptsByPath> scripts =
         input.profile == nullptr ? TableScriptsByPath() : readTableScripts(input);
     if (!scripts)
-        return tl::unexpected(scripts.error());
+        return std::unexpected(scripts.error());
     if (!scripts->isEmpty())
         return {};
     if (input.source.isEmpty())
         return fail(Text::tr(
             "Choose the product pack first. It contains the scripts that create the tables"));
     if (const auto pack = openPack(input.source); !pack)
-        return tl::unexpected(pack.error());
+        return std::unexpected(pack.error());
     return fail(Text::tr("The product pack has no scripts that create the tables. Choose the "
                          "complete zip from WSO2"));
 }
@@ -128,14 +128,14 @@ prepareDatabases(const DeploymentInput &input, const CancelCheck &isCancelled,
     // A script may be missing, as long as no database needs it.
     const Result<TableScriptsByPath> scripts = readTableScripts(input);
     if (!scripts)
-        return tl::unexpected(scripts.error());
+        return std::unexpected(scripts.error());
     const ProbeInput probeInput{input.plan, input.profile, input.secrets};
     const Result<QStringList> createdDatabases =
         createMissingDatabases(probeInput, timeBudget, isCancelled);
     if (!createdDatabases)
-        return tl::unexpected(createdDatabases.error());
+        return std::unexpected(createdDatabases.error());
     return createMissingTables(probeInput, *scripts, isCancelled, onDatabaseStarted, timeBudget)
-        .map([&createdDatabases](const QStringList &databasesWithNewTables) {
+        .transform([&createdDatabases](const QStringList &databasesWithNewTables) {
             return PreparedDatabases{*createdDatabases, databasesWithNewTables};
         });
 }
@@ -145,7 +145,7 @@ Result<QString> createDatabasesForDeployment(const DeploymentInput &input,
 {
     const Result<PreparedDatabases> preparationResult = prepareDatabases(input, isCancelled);
     if (!preparationResult)
-        return tl::unexpected(preparationResult.error());
+        return std::unexpected(preparationResult.error());
     if (const QList<ClusterPlan> plansForAdministrator =
             serverPlansNeedingAdministrator(input.plan);
         !plansForAdministrator.isEmpty())

@@ -90,7 +90,7 @@ struct ProbeError {
 };
 /// The value that a request to a server produced, or the ProbeError that explains its failure.
 template <typename T>
-using ProbeResult = tl::expected<T, ProbeError>;
+using ProbeResult = std::expected<T, ProbeError>;
 
 class ProbeRun;
 

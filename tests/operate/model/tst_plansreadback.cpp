@@ -238,7 +238,7 @@ Result<FileContents> changedFileContents(const ClusterPlan &plan, const NodePlan
 {
     const ProductProfile &profile = *profileById(plan.product);
     return applyPlan(profile, plan, node, secretsWithSamePassword(plan), pack)
-        .map([](const ChangeSet &changes) {
+        .transform([](const ChangeSet &changes) {
             FileContents files;
             for (const FileChange &file : changes.files)
                 files.insert(file.path, file.after);

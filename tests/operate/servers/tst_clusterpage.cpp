@@ -475,7 +475,7 @@ private:
                     .mkpath(u"repository/deployment/server/jaggeryapps/portal"_s));
         for (const NodePlan &node : std::as_const(m_plan.nodes)) {
             const Result<> startResult = startServer(node.id);
-            QVERIFY2(startResult, qPrintable(startResult.error().text()));
+            QVERIFY_OK(startResult);
         }
         // In a real cluster, only one analyzer leads Spark, but every fake server logs that it
         // does. Remove that line from the log of analyzer2.

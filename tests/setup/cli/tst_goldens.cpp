@@ -97,7 +97,7 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
     plan.source = source;
     const QString file = path(u"cluster.dasplan"_s);
     if (Result<> writeResult = writeFile(file, planToJson(plan), kPublicFileMode); !writeResult)
-        return tl::unexpected(writeResult.error());
+        return std::unexpected(writeResult.error());
     const QList<QStringList> commandLines{{u"check"_s, file, u"--json"_s},
                                           {u"diff"_s, file},
                                           {u"bundle"_s, file, u"--out"_s, path(u"bundles"_s)},

@@ -196,7 +196,7 @@ Result<QStringList> outputFor(const Guide &guide, const RowCheck &check)
         applyPlan(profile, plan, node,
                   {{kDatabasePasswordName, u"secret"_s}, {kSvnPasswordName, u"secret"_s}}, pack);
     if (!changes)
-        return tl::unexpected(changes.error());
+        return std::unexpected(changes.error());
     QMap<QString, FileChange> files;
     for (const FileChange &file : changes->files)
         files.insert(file.path, file);
@@ -219,7 +219,7 @@ Result<QStringList> outputFor(const Guide &guide, const RowCheck &check)
         const Result<QStringList> found =
             test::settingValuesInFile(path, files.value(path).after, place);
         if (!found)
-            return tl::unexpected(found.error());
+            return std::unexpected(found.error());
         values += *found;
     }
     return values;

@@ -49,7 +49,7 @@ Result<> writeGeneratedFiles(const ClusterPlan &plan, const Secrets &secrets, co
         const Result<ChangeSet> nodeChanges =
             applyPlan(profile, plan, node, secrets, *samplePack());
         if (!nodeChanges)
-            return tl::unexpected(nodeChanges.error());
+            return std::unexpected(nodeChanges.error());
         QList<BundleFile> files =
             NodeBundles(profile, plan).filesForNode(node, *nodeChanges, stamp);
         for (const FileChange &file : nodeChanges->files)
@@ -189,7 +189,7 @@ private slots:
                     source.and_then([&op](const SourceText &text) {
                         return planEdit(DocumentKind::Shell, text, op);
                     });
-                source = edits ? source->withEdits(*edits) : tl::unexpected(edits.error());
+                source = edits ? source->withEdits(*edits) : std::unexpected(edits.error());
             }
             if (!source) {
                 QVERIFY2(std::ranges::any_of(value.value, isControlOrBidiCharacter) ||

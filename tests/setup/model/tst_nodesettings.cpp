@@ -32,7 +32,7 @@ Result<ConfiguredNode> configure(const ClusterPlan &plan, const Secrets &secrets
     const ProductProfile &profile = *profileById(plan.product);
     const test::StandInPack pack(plan.product);
     return applyPlan(profile, plan, plan.nodes.first(), secrets, pack)
-        .map([&](const ChangeSet &changes) {
+        .transform([&](const ChangeSet &changes) {
             ConfiguredNode node{{}, readNodeSettings(profile, withChanges(pack, changes.files))};
             for (const FileChange &file : changes.files)
                 node.files.insert(file.path, file.after);

@@ -181,11 +181,11 @@ Result<QStringList> dataSourceNames(const PackSource &pack, const QString &confi
         const QString path = folder + u'/' + file;
         const Result<std::optional<PackFile>> read = pack.read(path);
         if (!read)
-            return tl::unexpected(read.error());
+            return std::unexpected(read.error());
         const Result<QStringList> foundValues = settingValuesInFile(
             path, read->value().bytes, u"/datasources-configuration/datasources/datasource/name"_s);
         if (!foundValues)
-            return tl::unexpected(foundValues.error());
+            return std::unexpected(foundValues.error());
         names += *foundValues;
     }
     return names;

@@ -37,7 +37,7 @@ Result<QStringList> readSettingValues(const PackSource &home, const QString &fil
 {
     const Result<std::optional<PackFile>> read = home.read(file);
     if (!read)
-        return tl::unexpected(read.error());
+        return std::unexpected(read.error());
     return settingValuesInFile(file, read->value().bytes, location);
 }
 

@@ -81,7 +81,7 @@ void ClusterKeys::createOrRenewKeystore(CertificateRenewal renewal)
         if (!self.isNull() && saved)
             self->startKeytool(renewal);
         else if (!self.isNull())
-            self->finish(tl::unexpected(saved.error()));
+            self->finish(std::unexpected(saved.error()));
     });
 }
 

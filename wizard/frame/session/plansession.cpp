@@ -440,10 +440,10 @@ Result<> PlanSession::open(const QString &path)
 {
     const Result<QByteArray> bytes = readFile(path);
     if (!bytes)
-        return tl::unexpected(bytes.error());
+        return std::unexpected(bytes.error());
     Result<ClusterPlan> plan = planFromJson(*bytes, path);
     if (!plan)
-        return tl::unexpected(plan.error());
+        return std::unexpected(plan.error());
     // Make the paths of the keystore and the nodes absolute, because the plan file may store them
     // relative to its own folder. The other paths stay as the user wrote them.
     if (hasKeystoreFile(*plan))

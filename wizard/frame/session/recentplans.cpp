@@ -138,7 +138,7 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
 {
     const Result<QByteArray> fileContent = readFile(path);
     const Result<ClusterPlan> plan =
-        fileContent ? planFromJson(*fileContent, path) : tl::unexpected(fileContent.error());
+        fileContent ? planFromJson(*fileContent, path) : std::unexpected(fileContent.error());
     RecentPlan row{path, QFileInfo(path).completeBaseName(), Text::tr("cannot be read")};
     if (!plan)
         return row;

@@ -29,7 +29,7 @@ constexpr int kMaxVisibleFolderRows = 7;
 Result<ImportedCluster> importFromFolders(const QStringList &homes)
 {
     const auto opened = openInstallations(homes);
-    return opened ? importHomes(*opened) : tl::unexpected(opened.error().error);
+    return opened ? importHomes(*opened) : std::unexpected(opened.error().error);
 }
 
 } // namespace
@@ -192,7 +192,7 @@ void ReadClusterPopover::runImport(const RemoteImport &remote)
             else if (const Result<> runResult =
                          attempt.remote.run([&] { return promise.isCanceled(); });
                      !runResult)
-                attempt.cluster = tl::unexpected(runResult.error());
+                attempt.cluster = std::unexpected(runResult.error());
             else if (attempt.remote.question() == RemoteImport::Question::None)
                 attempt.cluster = attempt.remote.import({}, paths);
             promise.addResult(attempt);

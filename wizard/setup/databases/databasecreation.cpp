@@ -22,10 +22,10 @@ createDatabasesWithTables(const ProbeInput &input, const CancelCheck &isCancelle
     const Result<> scripts = checkTableScripts(deployment);
     if (scripts)
         return prepareDatabases(deployment, isCancelled, onDatabaseStarted)
-            .map([](const PreparedDatabases &prepared) { return prepared.createdDatabases; });
+            .transform([](const PreparedDatabases &prepared) { return prepared.createdDatabases; });
     Result<QStringList> created = createMissingDatabases(input, kDefaultProbeTimeout, isCancelled);
     if (created && created->isEmpty())
-        return tl::unexpected(scripts.error());
+        return std::unexpected(scripts.error());
     return created;
 }
 

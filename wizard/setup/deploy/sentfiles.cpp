@@ -56,7 +56,7 @@ Result<SentFiles> readSentFiles(const PlanSession &session, const QStringList &p
     for (const QString &path : paths) {
         const Result<QByteArray> content = readRegularFile(path);
         if (!content)
-            return tl::unexpected(content.error());
+            return std::unexpected(content.error());
         if (isKeystoreContent(*content)) {
             sent.keystorePath = path;
             sent.keystore = *content;
@@ -64,7 +64,7 @@ Result<SentFiles> readSentFiles(const PlanSession &session, const QStringList &p
         }
         const Result<Secrets> passwords = parseSentPasswords(session, path, *content);
         if (!passwords)
-            return tl::unexpected(passwords.error());
+            return std::unexpected(passwords.error());
         sent.secretsPath = path;
         sent.passwords.insert(*passwords);
     }
@@ -80,7 +80,7 @@ Result<> adoptSentKeystore(PlanSession &session, const SentFiles &sent, const QS
          mayOpenKeystore(readRegularFile(place.filePath()).value_or(QByteArray()), password)))
         return {};
     if (!place.exists() && QFileInfo(place.path()).isWritable())
-        return writeFile(place.filePath(), sent.keystore, kPrivateFileMode).map([&session] {
+        return writeFile(place.filePath(), sent.keystore, kPrivateFileMode).transform([&session] {
             session.clusterKeys().checkKeystoreFile();
         });
     // The plan names a folder of the colleague's computer, or a key that must not be overwritten.
@@ -147,7 +147,7 @@ Result<> adoptSentFiles(PlanSession &session, const QStringList &paths)
 {
     const Result<SentFiles> sent = readSentFiles(session, paths);
     if (!sent)
-        return tl::unexpected(sent.error());
+        return std::unexpected(sent.error());
     const QString password = sent->passwords.value(kKeystorePasswordName,
                                                    session.secrets().value(kKeystorePasswordName));
     if (!mayOpenKeystore(sent->keystore, password))
@@ -162,7 +162,7 @@ Result<> adoptSentFiles(PlanSession &session, const QStringList &paths)
                         .arg(QFileInfo(sent->secretsPath).fileName(), place.fileName()));
     return adoptSentKeystore(session, *sent, password)
         .and_then([&session] { return makeSecretsFilePrivate(session); })
-        .map([&] { adoptSentPasswords(session, sent->passwords); });
+        .transform([&] { adoptSentPasswords(session, sent->passwords); });
 }
 
 } // namespace das

@@ -54,7 +54,7 @@ Result<QString> generateAdminPassword(ClusterTask &task)
             session.setSecret(kAdminPasswordName, password);
             session.generatedPasswords().saveAsync(answer);
         });
-    return saved.value_or(fail(Text::tr("Nothing was changed"))).map([&password] {
+    return saved.value_or(fail(Text::tr("Nothing was changed"))).transform([&password] {
         return password;
     });
 }
@@ -71,7 +71,7 @@ Result<Secrets> requestPasswords(ClusterTask &task, const PasswordRequest &reque
                 ? generateAdminPassword(task)
                 : askForPassword(task, name, plan);
         if (!password)
-            return tl::unexpected(password.error());
+            return std::unexpected(password.error());
         secrets.insert(name, *password);
     }
     return secrets;

@@ -101,9 +101,10 @@ void PlannedChanges::request()
             const QList<Baseline> chosen =
                 isForFolders ? baselinesOfChosenFolders(input) : bundleBaselines(input);
             const Result<BundleReview> result =
-                isForFolders ? reviewOffline(input, chosen, progress).map(withoutBundleDetails)
-                             : reviewBundles(input, folder, progress);
-            promise.addResult(result.map([&](const BundleReview &planned) {
+                isForFolders
+                    ? reviewOffline(input, chosen, progress).transform(withoutBundleDetails)
+                    : reviewBundles(input, folder, progress);
+            promise.addResult(result.transform([&](const BundleReview &planned) {
                 return OfflineResult{planned, diffsOfReview(planned.review),
                                      isForFolders ? QHash<QString, CopiedPeer>()
                                                   : findCopiedPeers(input, chosen)};

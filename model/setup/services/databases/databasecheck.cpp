@@ -83,7 +83,7 @@ ProbeError serverTooSlowError(const QString &target, const ProbeRun &run)
         Text::tr("Check the load of the server, or allow more time for the test")};
 }
 
-tl::unexpected<Error> failWithConnectionError(const ProbeError &fault)
+std::unexpected<Error> failWithConnectionError(const ProbeError &fault)
 {
     return fail(fault.hint.isEmpty() ? fault.summary : fault.summary + u". "_s + fault.hint);
 }

@@ -44,7 +44,7 @@ struct KnownDatabaseError {
 /// `target` is the server as host:port.
 ProbeError serverTooSlowError(const QString &target, const ProbeRun &run);
 /// Returns the given connection failure as an Error, so that it can be returned in a Result.
-tl::unexpected<Error> failWithConnectionError(const ProbeError &fault);
+std::unexpected<Error> failWithConnectionError(const ProbeError &fault);
 
 /// Describes whether the JDBC driver encrypts the connection, as set by JDBC URL parameters such as
 /// useSSL.

@@ -41,7 +41,7 @@ ProbeResult<CertificateRequirements> certificateRequirements(const TlsMode &tlsM
         return CertificateRequirements{{}, true};
     const QList<QByteArray> certificates = readTrustedCertificates(file);
     if (certificates.isEmpty())
-        return tl::unexpected(ProbeError{
+        return std::unexpected(ProbeError{
             Text::tr("The password was not sent, because the JDBC URL demands a verified server, "
                      "and this computer cannot read any certificate from %1")
                 .arg(oneLine(file)),
@@ -93,19 +93,19 @@ ProbeResult<QByteArray> startDatabaseTls(const ProbeRun &run, ProbeSocket &socke
     if (tlsMode.checksCertificate) {
         const ProbeResult<CertificateRequirements> demanded = certificateRequirements(tlsMode);
         if (!demanded)
-            return tl::unexpected(demanded.error());
+            return std::unexpected(demanded.error());
         requirements = *demanded;
         requirements->hostName = socket.host();
     }
     if (socket.startTls(requirements))
         return requirements ? socket.peerCertificate() : QByteArray();
     if (socket.certificateProblem().isEmpty())
-        return tl::unexpected(
+        return std::unexpected(
             ProbeError{Text::tr("Cannot establish an encrypted connection to %1: %2")
                            .arg(databaseHostAndPort(server),
                                 run.redacted(socket.fault(server.type->title).summary)),
                        Text::tr("Check the server's certificate and its TLS versions")});
-    return tl::unexpected(ProbeError{
+    return std::unexpected(ProbeError{
         Text::tr("The password was not sent, because the JDBC URL demands a verified server, and "
                  "the certificate of %1 was rejected: %2")
             .arg(databaseHostAndPort(server), socket.certificateProblem()),

@@ -152,7 +152,7 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
                 error.message +=
                     u". "_s +
                     Text::tr("Created before that: %1").arg(createdDatabases.join(u", "_s));
-            return tl::unexpected(error);
+            return std::unexpected(error);
         }
     }
     return createdDatabases;
@@ -175,7 +175,7 @@ createMissingTables(const ProbeInput &input, const TableScriptsByPath &scripts,
                                             onDatabaseStarted, databasesWithNewTables);
             });
         if (!result)
-            return tl::unexpected(result.error());
+            return std::unexpected(result.error());
     }
     return databasesWithNewTables;
 }

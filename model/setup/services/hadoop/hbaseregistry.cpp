@@ -88,7 +88,7 @@ Result<QStringList> sortedChildNames(ZooKeeperSession &session, const QString &p
 {
     const auto names = session.children(path);
     if (!names)
-        return tl::unexpected(names.error());
+        return std::unexpected(names.error());
     QStringList sortedNames = names->value_or(QStringList());
     sortedNames.sort();
     return sortedNames;
@@ -100,13 +100,13 @@ Result<> readRegionServers(ZooKeeperSession &session, const QString &parentZnode
     const QString regionServersZnode = parentZnode + u"/rs"_s;
     const Result<QStringList> names = sortedChildNames(session, regionServersZnode);
     if (!names)
-        return tl::unexpected(names.error());
+        return std::unexpected(names.error());
     registry.regionServers = parseServerNames(*names);
     for (const QString &name :
          names->first(std::min(names->size(), kMaxRegionServersAskedForVersion))) {
         const auto znodeData = session.data(regionServersZnode + u'/' + name);
         if (!znodeData)
-            return tl::unexpected(znodeData.error());
+            return std::unexpected(znodeData.error());
         const QString version = parseHBaseVersion(znodeData->value_or(QByteArray()));
         if (!version.isEmpty() && !registry.regionServerVersions.contains(version))
             registry.regionServerVersions.append(version);
@@ -120,7 +120,7 @@ Result<std::optional<HBaseServer>> readServerZnode(ZooKeeperSession &session, co
 {
     const auto znodeData = session.data(path);
     if (!znodeData)
-        return tl::unexpected(znodeData.error());
+        return std::unexpected(znodeData.error());
     if (!*znodeData)
         return std::nullopt;
     const Result<HBaseServer> server = parseHBaseServerZnode(**znodeData);
@@ -134,16 +134,16 @@ Result<> readMasters(ZooKeeperSession &session, const QString &parentZnode, HBas
 {
     const auto master = readServerZnode(session, parentZnode + u"/master"_s);
     if (!master)
-        return tl::unexpected(master.error());
+        return std::unexpected(master.error());
     registry.master = *master;
     const auto metaTableServer = readServerZnode(session, parentZnode + u"/meta-region-server"_s);
     if (!metaTableServer)
-        return tl::unexpected(metaTableServer.error());
+        return std::unexpected(metaTableServer.error());
     registry.metaTableServer = *metaTableServer;
     const Result<QStringList> backupMasterNames =
         sortedChildNames(session, parentZnode + u"/backup-masters"_s);
     if (!backupMasterNames)
-        return tl::unexpected(backupMasterNames.error());
+        return std::unexpected(backupMasterNames.error());
     registry.backupMasters = parseServerNames(*backupMasterNames);
     return {};
 }
@@ -155,7 +155,7 @@ Result<> readAccessControl(ZooKeeperSession &session, const QString &parentZnode
     for (const QString &scope : {u"hbase:acl"_s, u"@default"_s}) {
         const auto znodeData = session.data(parentZnode + u"/acl/"_s + scope);
         if (!znodeData)
-            return tl::unexpected(znodeData.error());
+            return std::unexpected(znodeData.error());
         *registry.usersWithAccess += parseHBaseUsersWithAccess(znodeData->value_or(QByteArray()));
     }
     return {};
@@ -180,14 +180,14 @@ bool HBaseRegistry::isMetaTableServerRunning() const
            (regionServers.contains(*metaTableServer) || master == metaTableServer);
 }
 
-tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const QStringList &quorum,
-                                                           const EventStorePlan &store)
+std::expected<HBaseRegistry, CheckResult>
+readHBaseRegistry(ProbeRun &run, const QStringList &quorum, const EventStorePlan &store)
 {
     const int port = store.zookeeperPort;
     const ProbeResult<QString> address = findRespondingZooKeeper(run, quorum, port);
     if (!address) {
         const QString &connectionFailure = address.error().summary;
-        return tl::unexpected(CheckResult{
+        return std::unexpected(CheckResult{
             ProbeStatus::Skipped,
             quorum.size() > 1 ? Text::tr("No ZooKeeper server of the quorum opens a session: %1")
                                     .arg(connectionFailure)
@@ -197,18 +197,18 @@ tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const 
     return readHBaseRegistryAt(run, *address, store);
 }
 
-tl::expected<HBaseRegistry, CheckResult> readHBaseRegistryAt(ProbeRun &run, const QString &address,
-                                                             const EventStorePlan &store)
+std::expected<HBaseRegistry, CheckResult> readHBaseRegistryAt(ProbeRun &run, const QString &address,
+                                                              const EventStorePlan &store)
 {
     const QString &parentZnode = store.znodeParent;
     ZooKeeperSession session(run);
     if (const Result<> openResult = session.open(address, store.zookeeperPort); !openResult)
-        return tl::unexpected(zooKeeperErrorResult(openResult.error(), session));
+        return std::unexpected(zooKeeperErrorResult(openResult.error(), session));
     const auto hbaseChildZnodes = session.children(parentZnode);
     if (!hbaseChildZnodes)
-        return tl::unexpected(zooKeeperErrorResult(hbaseChildZnodes.error(), session));
+        return std::unexpected(zooKeeperErrorResult(hbaseChildZnodes.error(), session));
     if (!*hbaseChildZnodes)
-        return tl::unexpected(missingParentZnodeResult(session, parentZnode, run));
+        return std::unexpected(missingParentZnodeResult(session, parentZnode, run));
     HBaseRegistry registry;
     Result<> readResult = readMasters(session, parentZnode, registry).and_then([&] {
         return readRegionServers(session, parentZnode, registry);
@@ -216,7 +216,7 @@ tl::expected<HBaseRegistry, CheckResult> readHBaseRegistryAt(ProbeRun &run, cons
     if (readResult && (*hbaseChildZnodes)->contains("acl"_L1))
         readResult = readAccessControl(session, parentZnode, registry);
     if (!readResult)
-        return tl::unexpected(zooKeeperErrorResult(readResult.error(), session));
+        return std::unexpected(zooKeeperErrorResult(readResult.error(), session));
     return registry;
 }
 

@@ -39,12 +39,12 @@ struct HBaseRegistry {
 ///
 /// Fails if the HBase znodes are missing or unreadable. Also fails if no ZooKeeper server responds.
 /// That error has the status Skipped, because the separate ZooKeeper test already reports it.
-tl::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run, const QStringList &quorum,
-                                                           const EventStorePlan &store);
+std::expected<HBaseRegistry, CheckResult>
+readHBaseRegistry(ProbeRun &run, const QStringList &quorum, const EventStorePlan &store);
 
 /// Reads the list of HBase servers from the ZooKeeper server at `address`. Fails if that server
 /// opens no session, or if the HBase znodes are missing or unreadable.
-tl::expected<HBaseRegistry, CheckResult> readHBaseRegistryAt(ProbeRun &run, const QString &address,
-                                                             const EventStorePlan &store);
+std::expected<HBaseRegistry, CheckResult> readHBaseRegistryAt(ProbeRun &run, const QString &address,
+                                                              const EventStorePlan &store);
 
 } // namespace das

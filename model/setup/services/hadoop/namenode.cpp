@@ -111,7 +111,7 @@ ProbeResult<HadoopReply> NameNode::readReply(int callId)
 ProbeResult<HadoopReply> NameNode::failWithWrongProtocol(const QByteArray &response)
 {
     const bool isHBase = response.contains("HEADER=HBas");
-    return tl::unexpected(ProbeError{
+    return std::unexpected(ProbeError{
         Text::tr("%1 is not a NameNode: %2")
             .arg(m_hostAndPort, isHBase ? Text::tr("it is an HBase server")
                                         : describeUnexpectedResponse(response, m_run)),
@@ -124,7 +124,7 @@ ProbeResult<HadoopReply> NameNode::failWithHadoopTooOld(const QByteArray &respon
     const int version = parseOldHadoopIpcVersion(response);
     if (version == 0)
         return failWithWrongProtocol(kOldHadoopVersionErrorPrefix.toByteArray() + response);
-    return tl::unexpected(
+    return std::unexpected(
         ProbeError{Text::tr("%1 uses version %2 of Hadoop's IPC, so it is older than Hadoop 2.1")
                        .arg(m_hostAndPort)
                        .arg(version),

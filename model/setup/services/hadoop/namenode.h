@@ -46,7 +46,7 @@ private:
     ProbeResult<HadoopReply> readReply(int callId);
     ProbeResult<HadoopReply> failWithSocketError() const
     {
-        return tl::unexpected(m_socket.fault(u"Hadoop RPC"_s));
+        return std::unexpected(m_socket.fault(u"Hadoop RPC"_s));
     }
     ProbeResult<HadoopReply> failWithWrongProtocol(const QByteArray &response);
     ProbeResult<HadoopReply> failWithHadoopTooOld(const QByteArray &response);

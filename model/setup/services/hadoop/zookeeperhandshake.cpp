@@ -131,13 +131,13 @@ ProbeResult<QString> performZooKeeperHandshake(ProbeRun &run, const QString &hos
          (socket.failure() == SocketFailure::Closed && firstResponseBytes.size() > 4));
     const QString target = formatHostAndPort(host, port);
     if (isNotZooKeeperProtocol)
-        return tl::unexpected(
+        return std::unexpected(
             ProbeError{Text::tr("%1 is not a ZooKeeper server: %2")
                            .arg(target, describeUnexpectedResponse(firstResponseBytes, run)),
                        Text::tr("Check the port. ZooKeeper's clientPort is usually 2181")});
     if (socket.failure() == SocketFailure::Closed && lacksQuorum(run, host, port))
-        return tl::unexpected(noQuorumError(target));
-    return tl::unexpected(socket.fault(u"ZooKeeper"_s));
+        return std::unexpected(noQuorumError(target));
+    return std::unexpected(socket.fault(u"ZooKeeper"_s));
 }
 
 Result<ZooKeeperStatus> queryZooKeeperStatus(ProbeRun &run, const QString &host, int port)

@@ -33,7 +33,7 @@ bool checkSessionOpens(ProbeRun &run, const ZooKeeperQuorumMember &member, const
     ZooKeeperSession session(run);
     const Result<> openResult = session.open(address, member.port);
     const Result<std::optional<QStringList>> rootChildren =
-        openResult ? session.children(u"/"_s) : tl::unexpected(openResult.error());
+        openResult ? session.children(u"/"_s) : std::unexpected(openResult.error());
     if (!rootChildren) {
         run.failAndSkipRemaining(
             CheckId::Session,

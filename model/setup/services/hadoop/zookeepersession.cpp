@@ -129,7 +129,7 @@ Result<std::optional<QByteArray>> ZooKeeperSession::data(const QString &path)
     const auto response = awaitResponse(path, [&](const void *context) {
         return zoo_aget(m_handle, path.toUtf8().constData(), 0, onDataReceived, context);
     });
-    return response.map(
+    return response.transform(
         [](const auto &znode) { return znode ? std::optional(znode->data) : std::nullopt; });
 }
 
@@ -139,7 +139,7 @@ Result<std::optional<QStringList>> ZooKeeperSession::children(const QString &pat
         return zoo_aget_children(m_handle, path.toUtf8().constData(), 0, onChildrenReceived,
                                  context);
     });
-    return response.map(
+    return response.transform(
         [](const auto &znode) { return znode ? std::optional(znode->children) : std::nullopt; });
 }
 

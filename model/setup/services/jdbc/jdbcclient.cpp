@@ -143,7 +143,7 @@ Result<QList<JdbcReply>> runJdbcHelper(const ProbeRun &run, const ProbeInput &se
             return runHelperProgram(run, java,
                                     [&output](const QByteArray &line) { output += line + '\n'; });
         })
-        .map([&output] { return parseJdbcReplies(output); });
+        .transform([&output] { return parseJdbcReplies(output); });
 }
 
 CheckResult jdbcFailureResult(const ProbeRun &run, const QString &jar,

@@ -122,18 +122,18 @@ Result<bool> createMySqlTables(ProbeRun &run, const ProbeInput &input,
         "'NO_ZERO_IN_DATE', '')"_s);
     const Result<QStringList> scriptStatements = statements(server.needsMySql57TableScript());
     if (!scriptStatements)
-        return tl::unexpected(scriptStatements.error());
+        return std::unexpected(scriptStatements.error());
     const bool shouldAddPrimaryKeys =
         server.requiresPrimaryKeys() && server.supportsInvisibleColumns();
     for (const QString &statement : *scriptStatements) {
         if (session.query(shouldAddPrimaryKeys ? withPrimaryKey(statement) : statement))
             continue;
-        Error error = failWithLastError().value();
+        Error error = failWithLastError().error();
         if (!dropCreatedTables(session, *scriptStatements))
             error.message +=
                 u". "_s +
                 Text::tr("It may contain only some of its tables. Drop it to create it again");
-        return tl::unexpected(error);
+        return std::unexpected(error);
     }
     return true;
 }

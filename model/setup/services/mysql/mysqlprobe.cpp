@@ -213,10 +213,10 @@ ProbeResult<bool> isMySqlPrimary(ProbeRun &run, const ProbeInput &input)
 {
     MySqlSession session(run);
     if (const auto greeting = signInToMySql(run, input, session); !greeting)
-        return tl::unexpected(greeting.error());
+        return std::unexpected(greeting.error());
     MySqlServer server;
     if (!readMySqlVariables(session, server))
-        return tl::unexpected(describeLastMySqlError(session, input, run));
+        return std::unexpected(describeLastMySqlError(session, input, run));
     return !server.isVariableOn(u"read_only"_s) && !server.isVariableOn(u"innodb_read_only"_s);
 }
 

@@ -13,13 +13,13 @@ namespace das {
 
 namespace {
 
-tl::unexpected<ProbeError> wrongProtocolError(ProbeSocket &socket, const DatabaseConnection &mysql,
-                                              QByteArray bytes, const ProbeRun &run)
+std::unexpected<ProbeError> wrongProtocolError(ProbeSocket &socket, const DatabaseConnection &mysql,
+                                               QByteArray bytes, const ProbeRun &run)
 {
     constexpr qsizetype kResponseExcerptBytes = 40;
     if (bytes.size() <= kMySqlHeaderBytes)
         bytes += socket.readUntil("\n", kResponseExcerptBytes);
-    return tl::unexpected(
+    return std::unexpected(
         ProbeError{Text::tr("%1 is not a MySQL server: %2")
                        .arg(databaseHostAndPort(mysql), describeUnexpectedResponse(bytes, run)),
                    Text::tr("Check the port; MySQL's is 3306 by default")});
@@ -121,20 +121,20 @@ ProbeResult<MySqlHandshake> connectAndReadGreeting(const ProbeRun &run, ProbeSoc
     const QByteArray header =
         socket.connectToHost() ? socket.read(kMySqlHeaderBytes) : QByteArray();
     if (socket.failure() != SocketFailure::None)
-        return tl::unexpected(socket.fault(mysql.type->title));
+        return std::unexpected(socket.fault(mysql.type->title));
     const qsizetype length = parseGreetingBodyLength(header);
     if (length == 0)
         return wrongProtocolError(socket, mysql, header, run);
     const QByteArray body = socket.read(length);
     if (socket.failure() != SocketFailure::None)
-        return tl::unexpected(socket.fault(mysql.type->title));
+        return std::unexpected(socket.fault(mysql.type->title));
     const Result<MySqlGreeting> greeting = parseGreeting(body);
     if (!greeting)
         return wrongProtocolError(socket, mysql, header + body, run);
     if (greeting->serverErrorCode != 0)
-        return tl::unexpected(describeMySqlError(greeting->serverErrorCode,
-                                                 run.redacted(greeting->refusalReason),
-                                                 {mysql.user, databaseHostAndPort(mysql)}));
+        return std::unexpected(describeMySqlError(greeting->serverErrorCode,
+                                                  run.redacted(greeting->refusalReason),
+                                                  {mysql.user, databaseHostAndPort(mysql)}));
     return MySqlHandshake{*greeting, socket.address()};
 }
 
@@ -156,9 +156,9 @@ ProbeResult<QByteArray> verifyMySqlCertificate(ProbeRun &run, const DatabaseConn
 {
     ProbeSocket socket(run, mysql.host.trimmed(), mysql.port, true);
     if (const auto handshake = connectAndReadGreeting(run, socket, mysql); !handshake)
-        return tl::unexpected(handshake.error());
+        return std::unexpected(handshake.error());
     if (!socket.write(mySqlTlsRequest()))
-        return tl::unexpected(socket.fault(mysql.type->title));
+        return std::unexpected(socket.fault(mysql.type->title));
     return startDatabaseTls(run, socket, mysql, tlsMode);
 }
 
@@ -181,7 +181,7 @@ ProbeResult<MySqlCredentials> prepareMySqlSignIn(ProbeRun &run, const ProbeInput
     if (!handshake.greeting.offersTls) {
         if (!isTlsRequired)
             return credentials;
-        return tl::unexpected(ProbeError{
+        return std::unexpected(ProbeError{
             Text::tr("The URL parameters require encryption, which the server does not support"),
             Text::tr("Turn on TLS on the server, or remove these parameters from the JDBC URL"),
             ProbeError::Kind::PasswordWithheld});
@@ -190,10 +190,11 @@ ProbeResult<MySqlCredentials> prepareMySqlSignIn(ProbeRun &run, const ProbeInput
         isTlsRequired || tlsMode.checksCertificate || usesTls(mysql, handshake.greeting);
     if (!tlsMode.checksCertificate)
         return credentials;
-    return verifyMySqlCertificate(run, mysql, tlsMode).map([&](const QByteArray &certificate) {
-        credentials.requiredCertificate = certificate;
-        return credentials;
-    });
+    return verifyMySqlCertificate(run, mysql, tlsMode)
+        .transform([&](const QByteArray &certificate) {
+            credentials.requiredCertificate = certificate;
+            return credentials;
+        });
 }
 
 ProbeResult<MySqlGreeting> signInToMySql(ProbeRun &run, const ProbeInput &input,
@@ -201,12 +202,12 @@ ProbeResult<MySqlGreeting> signInToMySql(ProbeRun &run, const ProbeInput &input,
 {
     const auto handshake = performMySqlHandshake(run, input.plan.connection());
     if (!handshake)
-        return tl::unexpected(handshake.error());
+        return std::unexpected(handshake.error());
     const auto credentials = prepareMySqlSignIn(run, input, *handshake);
     if (!credentials)
-        return tl::unexpected(credentials.error());
+        return std::unexpected(credentials.error());
     if (!session.open(*credentials))
-        return tl::unexpected(describeLastMySqlError(session, input, run));
+        return std::unexpected(describeLastMySqlError(session, input, run));
     return handshake->greeting;
 }
 

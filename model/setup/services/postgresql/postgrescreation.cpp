@@ -33,10 +33,10 @@ Result<SqlSessionResult> runPostgresSession(const ProbeRun &run, const DatabaseC
 {
     const auto reply = runPostgresSessions(run, server, handshake, {session});
     if (!reply)
-        return tl::unexpected(reply.error());
+        return std::unexpected(reply.error());
     SqlSessionResult sessionResult = reply->sessionResults.first();
     if (const auto fault = findPostgresSessionError(run, server, session, sessionResult))
-        sessionResult.error = failWithConnectionError(*fault).value().message;
+        sessionResult.error = failWithConnectionError(*fault).error().message;
     return sessionResult;
 }
 
@@ -69,7 +69,7 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input,
     const Result<SqlSessionResult> generatedSqlResult =
         runPostgresSession(run, server, *handshake, session).and_then(failOnSqlError);
     if (!generatedSqlResult)
-        return tl::unexpected(generatedSqlResult.error());
+        return std::unexpected(generatedSqlResult.error());
     QStringList databasesToCreate;
     session.statements.clear();
     for (qsizetype i = 0; i < databasesInPlan.size(); ++i) {
@@ -91,7 +91,7 @@ Result<> createPostgresDatabases(ProbeRun &run, const ProbeInput &input,
     const Result<SqlSessionResult> creationResult =
         runPostgresSession(extendedTimeoutRun, server, *handshake, session);
     if (!creationResult)
-        return tl::unexpected(creationResult.error());
+        return std::unexpected(creationResult.error());
     createdDatabases += databasesToCreate.first(creationResult->rowsPerStatement.size());
     return creationResult->error.isEmpty() ? Result<>() : fail(creationResult->error);
 }
@@ -110,7 +110,7 @@ Result<bool> createPostgresTables(ProbeRun &run, const ProbeInput &input,
     const Result<SqlSessionResult> sessionResult =
         runPostgresSession(run, server, *handshake, session).and_then(failOnSqlError);
     if (!sessionResult)
-        return tl::unexpected(sessionResult.error());
+        return std::unexpected(sessionResult.error());
     const std::optional<PostgresSchema> schema = parseSchemaInfo(*sessionResult);
     if (!schema || !schema->exists || !schema->canCreateTables)
         return fail(Text::tr("%1 has no schema there for the tables").arg(datasource.user));
@@ -118,7 +118,7 @@ Result<bool> createPostgresTables(ProbeRun &run, const ProbeInput &input,
         return false;
     const Result<QStringList> scriptStatements = statements(false);
     if (!scriptStatements)
-        return tl::unexpected(scriptStatements.error());
+        return std::unexpected(scriptStatements.error());
     // The script runs in one transaction, so that a failure leaves no tables behind.
     const QString setSearchPathSql =
         u"SET LOCAL search_path TO "_s + quotedIdentifier(*server.type, schema->name);
@@ -126,7 +126,7 @@ Result<bool> createPostgresTables(ProbeRun &run, const ProbeInput &input,
         QStringList{u"BEGIN"_s, setSearchPathSql} + *scriptStatements + QStringList{u"COMMIT"_s};
     return runPostgresSession(run, server, *handshake, session)
         .and_then(failOnSqlError)
-        .map([](const SqlSessionResult &) { return true; });
+        .transform([](const SqlSessionResult &) { return true; });
 }
 
 } // namespace das

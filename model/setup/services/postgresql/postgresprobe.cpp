@@ -246,7 +246,7 @@ ProbeResult<bool> isPostgresPrimary(ProbeRun &run, const ProbeInput &input)
     const PostgresHandshakeResult handshake =
         performPostgresHandshake(run, connection, plannedDatasources(input), connection.user);
     if (!handshake)
-        return tl::unexpected(handshake.error().fault);
+        return std::unexpected(handshake.error().fault);
     const SqlSession session{handshake->database,
                              connection.user,
                              mainDatabasePassword(input),
@@ -254,10 +254,10 @@ ProbeResult<bool> isPostgresPrimary(ProbeRun &run, const ProbeInput &input)
                              handshake->fallbackDatabase};
     const auto reply = runPostgresSessions(run, connection, *handshake, {session});
     if (!reply)
-        return tl::unexpected(ProbeError{reply.error().text()});
+        return std::unexpected(ProbeError{reply.error().text()});
     const SqlSessionResult &result = reply->sessionResults.first();
     if (const auto fault = findPostgresSessionError(run, connection, session, result))
-        return tl::unexpected(*fault);
+        return std::unexpected(*fault);
     return result.rowsPerStatement.value(0).value(0).value(0) == "off"_L1;
 }
 

@@ -114,14 +114,14 @@ const QList<KnownDatabaseError<QLatin1StringView>> &knownPostgresErrors()
     return errors;
 }
 
-tl::unexpected<PostgresHandshakeError> handshakeFailure(CheckId check, const ProbeError &fault)
+std::unexpected<PostgresHandshakeError> handshakeFailure(CheckId check, const ProbeError &fault)
 {
-    return tl::unexpected(PostgresHandshakeError{check, fault});
+    return std::unexpected(PostgresHandshakeError{check, fault});
 }
 
-tl::unexpected<PostgresHandshakeError> notPostgresError(ProbeSocket &socket,
-                                                        const DatabaseConnection &server,
-                                                        QByteArray bytes, const ProbeRun &run)
+std::unexpected<PostgresHandshakeError> notPostgresError(ProbeSocket &socket,
+                                                         const DatabaseConnection &server,
+                                                         QByteArray bytes, const ProbeRun &run)
 {
     constexpr qsizetype kResponseExcerptBytes = 40;
     bytes += socket.readUntil("\n", kResponseExcerptBytes);
@@ -135,10 +135,10 @@ tl::unexpected<PostgresHandshakeError> notPostgresError(ProbeSocket &socket,
 /// Starts TLS if the URL parameters allow it and the server offers it. Fails if the server does not
 /// respond as PostgreSQL does, or if TLS is required but unavailable, or if the TLS handshake
 /// fails.
-tl::expected<void, PostgresHandshakeError> negotiateTls(ProbeSocket &socket,
-                                                        PostgresHandshake &handshake,
-                                                        const DatabaseConnection &server,
-                                                        const ProbeRun &run)
+std::expected<void, PostgresHandshakeError> negotiateTls(ProbeSocket &socket,
+                                                         PostgresHandshake &handshake,
+                                                         const DatabaseConnection &server,
+                                                         const ProbeRun &run)
 {
     if (handshake.tlsMode.policy == TlsMode::Policy::NeverEncrypt)
         return {};
@@ -177,7 +177,7 @@ PostgresHandshakeResult performHandshakeForDatabase(ProbeRun &run, const Databas
         return handshakeFailure(CheckId::Server, socket.fault(server.type->title));
     handshake.address = socket.address();
     if (const auto tlsResult = negotiateTls(socket, handshake, server, run); !tlsResult)
-        return tl::unexpected(tlsResult.error());
+        return std::unexpected(tlsResult.error());
     QByteArray response = socket.write(startupPacket(user, database, parameters))
                               ? socket.read(kPostgresHeaderSize)
                               : QByteArray();
@@ -281,14 +281,14 @@ PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseCo
     handshake->fallbackDatabase = plannedDatabaseOfUser;
     const PostgresGreeting &greeting = handshake->greeting;
     if (!greeting.refusalReason.isEmpty())
-        return tl::unexpected(
+        return std::unexpected(
             PostgresHandshakeError{CheckId::SignIn,
                                    describePostgresError(run.redacted(greeting.refusalReason),
                                                          greeting.sqlState, signInContext),
                                    *handshake});
     if (greeting.authMethod == PostgresAuthMethod::ClearTextPassword &&
         handshake->tlsVersion.isEmpty())
-        return tl::unexpected(PostgresHandshakeError{
+        return std::unexpected(PostgresHandshakeError{
             CheckId::SignIn,
             {Text::tr("%1 requests the password of %2 unencrypted. It was not sent")
                  .arg(signInContext.target, user),

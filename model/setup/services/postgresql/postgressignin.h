@@ -83,7 +83,7 @@ struct PostgresHandshakeError {
     PostgresHandshake handshake = {};
 };
 
-using PostgresHandshakeResult = tl::expected<PostgresHandshake, PostgresHandshakeError>;
+using PostgresHandshakeResult = std::expected<PostgresHandshake, PostgresHandshakeError>;
 
 /// Returns the TLS mode that the URL parameters sslmode and (for older drivers) ssl select.
 TlsMode postgresTlsMode(const QString &urlOptions);

@@ -77,7 +77,7 @@ Result<SqlReply> runSqlSessions(const ProbeRun &run, const SqlRequest &request)
                                 mergeOutputLineIntoReply(QJsonDocument::fromJson(line).object(),
                                                          reply);
                             })
-        .map([&reply] { return reply; });
+        .transform([&reply] { return reply; });
 }
 
 } // namespace das

@@ -121,7 +121,7 @@ ProbeResult<SvnHandshake> performSvnHandshake(const SvnTarget &target, ProbeRun 
     const bool hasExpectedPrefix =
         socket.connectToHost() && respondsWithExpectedProtocol(socket, target, bytes);
     if (socket.failure() != SocketFailure::None)
-        return tl::unexpected(socket.fault(protocol));
+        return std::unexpected(socket.fault(protocol));
     if (hasExpectedPrefix && (target.scheme == "https"_L1 || isSvnGreeting(bytes)))
         return SvnHandshake{socket.address(), {}, {}};
     if (const std::optional<HttpHead> httpHead = parseHttpHead(bytes);
@@ -129,10 +129,10 @@ ProbeResult<SvnHandshake> performSvnHandshake(const SvnTarget &target, ProbeRun 
         return SvnHandshake{socket.address(), *httpHead, QDateTime::currentDateTimeUtc()};
     if (socket.hasBytes())
         bytes += socket.readSome(kProtocolDetectionByteCount);
-    return tl::unexpected(ProbeError{Text::tr("%1 does not use %2: %3")
-                                         .arg(formatHostAndPort(target.host, target.port), protocol,
-                                              describeUnexpectedResponse(bytes, run)),
-                                     wrongProtocolHint(target, bytes)});
+    return std::unexpected(ProbeError{Text::tr("%1 does not use %2: %3")
+                                          .arg(formatHostAndPort(target.host, target.port),
+                                               protocol, describeUnexpectedResponse(bytes, run)),
+                                      wrongProtocolHint(target, bytes)});
 }
 
 } // namespace das

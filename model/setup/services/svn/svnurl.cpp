@@ -8,10 +8,10 @@ namespace das {
 
 namespace {
 
-tl::unexpected<ProbeError>
+std::unexpected<ProbeError>
 invalidUrlError(QString summary, QString hint = Text::tr("Enter the URL of your repository"))
 {
-    return tl::unexpected(ProbeError{std::move(summary), std::move(hint)});
+    return std::unexpected(ProbeError{std::move(summary), std::move(hint)});
 }
 
 int defaultPort(const QString &scheme)
@@ -23,7 +23,7 @@ int defaultPort(const QString &scheme)
     return scheme == "svn"_L1 ? 3690 : 0;
 }
 
-tl::unexpected<ProbeError> unsupportedSchemeError(const QString &scheme)
+std::unexpected<ProbeError> unsupportedSchemeError(const QString &scheme)
 {
     if (scheme == "svn+ssh"_L1)
         return invalidUrlError(
