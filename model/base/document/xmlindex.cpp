@@ -325,9 +325,8 @@ std::optional<XmlIndex> XmlIndex::indexAfterPendingEdit(const SourceText &edited
     const auto editedElementId = static_cast<int>(followingElement - m_elements.begin()) - 1;
     const XmlElement &oldElement = m_elements[editedElementId];
     const TextSpan span = oldElement.span();
-    const bool hasCommentsOrInstructions =
-        std::ranges::find(m_commentsAndInstructions, editedElementId,
-                          &XmlCommentOrInstruction::parent) != m_commentsAndInstructions.end();
+    const bool hasCommentsOrInstructions = std::ranges::contains(
+        m_commentsAndInstructions, editedElementId, &XmlCommentOrInstruction::parent);
     if (begin >= span.end || end > span.end || !oldElement.children.isEmpty() ||
         hasCommentsOrInstructions)
         return std::nullopt;

@@ -36,9 +36,9 @@ bool couldBeDriverOfUnknownDatabase(const QString &path)
 {
     const QString jarName = path.section(u'/', -1);
     const JarKind kind = identifyJarByFileName(jarName).kind;
-    const bool isSvnLibrary = kind == JarKind::SvnKit || kind == JarKind::Trilead ||
-                              std::ranges::find(kSvnKitMavenJars, jarName,
-                                                &JarDownloadInfo::name) != kSvnKitMavenJars.end();
+    const bool isSvnLibrary =
+        kind == JarKind::SvnKit || kind == JarKind::Trilead ||
+        std::ranges::contains(kSvnKitMavenJars, jarName, &JarDownloadInfo::name);
     return !isSvnLibrary && databaseTypeOfJar(jarName) == nullptr;
 }
 

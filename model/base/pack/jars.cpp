@@ -54,8 +54,7 @@ struct JarSortKey {
     bool isConnectorJ8OrLater = false;
     bool lacksOsgiManifest = false; ///< True if the jar is not an OSGi bundle.
 
-    // clang-tidy 14 mistakes the 0 in the generated comparison for a pointer.
-    auto operator<=>(const JarSortKey &) const = default; // NOLINT(modernize-use-nullptr)
+    auto operator<=>(const JarSortKey &) const = default;
 };
 
 JarSortKey jarSortKey(const JarInfo &jar)
@@ -88,8 +87,7 @@ QStringList findLocalJars(const JarSearchPaths &searchPaths)
         // DAS Setup downloads, because other versions may need a newer Java.
         const bool isRecommendedVersion =
             (type != nullptr && jar.name() == type->recommendedDriver.name) ||
-            std::ranges::find(kSvnKitMavenJars, jar.name(), &JarDownloadInfo::name) !=
-                kSvnKitMavenJars.end();
+            std::ranges::contains(kSvnKitMavenJars, jar.name(), &JarDownloadInfo::name);
         if ((jar.kind != JarKind::Other || isRecommendedVersion) && !paths.contains(path))
             paths.append(path);
     };
@@ -121,8 +119,8 @@ QList<JarDownloadInfo> missingSvnJars(const QStringList &jars)
     if (std::ranges::none_of(jars, isSvnKitBundle))
         missingSvnLibraries = {kSvnKitMavenJars.begin(), kSvnKitMavenJars.end()};
     missingSvnLibraries.removeIf([&](const JarDownloadInfo &svnKitJar) {
-        return std::ranges::find(jars, jarNameWithoutVersion(svnKitJar.name),
-                                 jarNameWithoutVersion) != jars.end();
+        return std::ranges::contains(jars, jarNameWithoutVersion(svnKitJar.name),
+                                     jarNameWithoutVersion);
     });
     if (std::ranges::none_of(jars, [](const QString &jar) {
             return identifyJarByFileName(jar).kind == JarKind::Trilead;

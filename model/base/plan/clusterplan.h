@@ -59,9 +59,6 @@ struct Keyword {
     Enum value;
     QLatin1StringView word;
 };
-// Clang 14 needs this explicit deduction guide because it cannot deduce aggregate arguments.
-template <typename Enum>
-Keyword(Enum, QLatin1StringView) -> Keyword<Enum>;
 inline constexpr std::array kRoleKeywords{
     Keyword{Role::Receiver, "receiver"_L1}, Keyword{Role::Indexer, "indexer"_L1},
     Keyword{Role::Analyzer, "analyzer"_L1}, Keyword{Role::Dashboard, "dashboard"_L1}};

@@ -44,8 +44,7 @@ struct PlanWithAllConnections {
             std::ranges::find(plan.connections, baseConnection.name, &DatabaseConnection::name);
         if (baseConnectionInPlan->host.isEmpty() && baseConnectionInPlan->url.isEmpty())
             return (*baseConnectionInPlan = server).name;
-        while (std::ranges::find(plan.connections, name, &DatabaseConnection::name) !=
-               plan.connections.end())
+        while (std::ranges::contains(plan.connections, name, &DatabaseConnection::name))
             name += "-url"_L1;
         server.name = name;
         plan.connections.append(server);

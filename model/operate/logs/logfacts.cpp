@@ -464,7 +464,7 @@ bool mayBeRelevantLogEvent(const LogLineFields &head)
     const auto found = parts.constFind(QByteArray::fromRawData(name.data(), std::ssize(name)));
     return found != parts.constEnd() &&
            std::ranges::any_of(*found, [&head](const QByteArray &part) {
-               return head.message.find(part.constData()) != std::string_view::npos;
+               return head.message.contains(part.constData());
            });
 }
 

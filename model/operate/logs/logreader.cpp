@@ -194,7 +194,7 @@ StrippedLogLine stripLineDecorations(std::string_view line, std::string &buffer)
         line.remove_suffix(1);
     if (line.starts_with("TID: [") || line.starts_with('\t'))
         return {line, {}};
-    if (line.find('\x1b') != kNotFoundPosition)
+    if (line.contains('\x1b'))
         line = buffer = withoutAnsiColours(line);
     const std::string_view container = takeContainerName(line);
     removeContainerTimestamp(line);
@@ -285,8 +285,8 @@ void LogReader::processLine(std::string_view line, const LogEventHandler &handle
         recordContainerName(strippedLine.container);
     } else if (m_pendingEventPassesFilter) {
         const bool isStackFrameLine = isStackFrame(strippedLine.text);
-        const bool isOmitted = isStackFrameLine && m_isInStackTrace &&
-                               strippedLine.text.find(kFrameAfterStoring) == kNotFoundPosition;
+        const bool isOmitted =
+            isStackFrameLine && m_isInStackTrace && !strippedLine.text.contains(kFrameAfterStoring);
         if (m_eventContinuationLines.size() < kMaxContinuationLinesLength && !isOmitted)
             m_eventContinuationLines +=
                 QString::fromUtf8(strippedLine.text)

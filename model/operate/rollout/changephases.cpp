@@ -187,7 +187,7 @@ Result<> diagnoseRestoredServers(Rollout &run)
     observeSettledSpark(run);
     const auto mayDependOnPlan = [](const ClusterIssue &issue) {
         return !issue.concernsServerItself() && !needsFullStop(issue) &&
-               std::ranges::find(knownErrors(), issue.id, &KnownError::id) == knownErrors().end();
+               !std::ranges::contains(knownErrors(), issue.id, &KnownError::id);
     };
     const ClusterDiagnosis diagnosis = diagnose(*run.input.profile, run.input.plan, run.state());
     QList<ClusterIssue> issues;

@@ -85,8 +85,8 @@ TestEventResult summarizeTestEvent(const QList<TestEventStep> &eventSteps, bool 
     if (eventSteps.isEmpty())
         return {eventSteps, false,
                 Text::tr("No test event was sent, because no node is a receiver")};
-    const bool wasIndexSearched = std::ranges::find(eventSteps, TestEventStepKind::Index,
-                                                    &TestEventStep::kind) != eventSteps.end();
+    const bool wasIndexSearched =
+        std::ranges::contains(eventSteps, TestEventStepKind::Index, &TestEventStep::kind);
     return {eventSteps, true,
             wasIndexSearched ? Text::tr("The test event of each receiver was stored and indexed")
                              : Text::tr("The test event of each receiver was stored")};

@@ -88,7 +88,7 @@ std::optional<StartCommandChange> findStartCommandChange(const ProductProfile &p
 
 bool PendingChanges::hasEffect(EditEffect effect) const
 {
-    return std::ranges::find(files, effect, &PendingFileChange::effect) != files.end();
+    return std::ranges::contains(files, effect, &PendingFileChange::effect);
 }
 
 std::optional<TimeZoneChange> findTimeZoneChange(const ProductProfile &profile,

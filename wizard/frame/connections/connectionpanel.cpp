@@ -246,7 +246,7 @@ QList<CheckRow> ConnectionPanel::issueRows()
     const QList<Issue> issues = m_session.issuesForSettings(m_issueSettings);
     QList<CheckRow> rows;
     for (const Issue &issue : issues) {
-        if (std::ranges::find(rows, issue.id, &CheckRow::id) != rows.end())
+        if (std::ranges::contains(rows, issue.id, &CheckRow::id))
             continue;
         const int otherCount = int(std::ranges::count(issues, issue.id, &Issue::id)) - 1;
         rows.append(checkRowForIssue(issue, {issueAction(issue)}, *list()));

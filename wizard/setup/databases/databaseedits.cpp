@@ -84,8 +84,7 @@ const DatabaseConnection &connectionNamed(const ClusterPlan &plan, const QString
 QString addConnection(ClusterPlan &plan)
 {
     const auto isConnectionNameTaken = [&plan](const QString &name) {
-        return std::ranges::find(plan.connections, name, &DatabaseConnection::name) !=
-               plan.connections.end();
+        return std::ranges::contains(plan.connections, name, &DatabaseConnection::name);
     };
     DatabaseConnection newConnection;
     newConnection.user = plan.connection().user;

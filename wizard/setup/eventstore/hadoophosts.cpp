@@ -52,8 +52,7 @@ QStringList namesMissingFromHostsTable(const ClusterPlan &plan, bool includeName
 {
     QStringList missing;
     for (const HadoopHost &host : hadoopHosts(plan, includeNameNode)) {
-        const bool isInHostsTable =
-            std::ranges::find(plan.hosts, host.name, &HostEntry::name) != plan.hosts.end();
+        const bool isInHostsTable = std::ranges::contains(plan.hosts, host.name, &HostEntry::name);
         if (!isInHostsTable && !isIpv4(host.name) && isHostName(host.name))
             missing.append(host.name);
     }
