@@ -103,7 +103,7 @@ download_drivers() {
     export DAS_SETUP_DRIVERS="$PWD/build/drivers"
     for driver in mysql:mysql-connector-java:5.1.49 mysql:mysql-connector-java:8.0.17 com.mysql:mysql-connector-j:8.0.33 \
         org.mariadb.jdbc:mariadb-java-client:2.7.12; do
-        mvn -B -q org.apache.maven.plugins:maven-dependency-plugin:2.8:copy -Dartifact="$driver" -DoutputDirectory="$DAS_SETUP_DRIVERS"
+        mvn -B -q org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy -Dartifact="$driver" -DoutputDirectory="$DAS_SETUP_DRIVERS"
     done
 }
 

@@ -26,12 +26,10 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      # The two commands take GCC 16 and CMake 4.4 from conda-forge. The action needs bzip2 to unpack micromamba.
-      - run: apt-get update -q && apt-get install -q -y --no-install-recommends bzip2 ca-certificates
+      # The two commands take GCC 16 and CMake 4.4 from conda-forge.
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-          micromamba-binary-path: /usr/local/bin/micromamba
       - run: sh packaging/run.sh
       # WSO2's original files are not in this repository, so the tests that need them are skipped.
       - run: sh packaging/test.sh
