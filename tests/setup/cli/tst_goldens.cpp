@@ -126,6 +126,19 @@ Result<Outputs> generateOutputs(const QString &product, Pattern pattern, const Q
     return outputs;
 }
 
+/// Returns `outputs` without what depends on the permissions of the pack's files: the modes in the
+/// nodes' records, and the checksums of those records.
+Outputs withoutFileModes(Outputs outputs)
+{
+    static const QRegularExpression mode(u"^file \\K[0-7]+|^\\w+(?=  das-setup/node.txt$)"_s,
+                                         QRegularExpression::MultilineOption);
+    for (const auto &[name, bytes] : outputs.asKeyValueRange()) {
+        if (name.endsWith("/das-setup/node.txt"_L1) || name.endsWith("/das-setup/SHA256SUMS"_L1))
+            bytes = QString::fromUtf8(bytes).remove(mode).toUtf8();
+    }
+    return outputs;
+}
+
 /// Returns those of `outputs` that are recorded as text: what a reviewer can read, for the sample
 /// pack and the patterns of WSO2's two guides. `variant` is a name such as "sample/minimum-ha".
 Outputs readableOutputs(const QString &variant, Outputs outputs)
@@ -248,14 +261,17 @@ private slots:
         QFETCH(Pattern, pattern);
         const QTemporaryDir folder;
         QString source = folder.filePath(u"pack"_s);
-        if (pack.startsWith("stock-"_L1))
+        const bool isWso2Pack = pack.startsWith("stock-"_L1);
+        if (isWso2Pack)
             source = test::unpackedPacksFolder() + u'/' + product;
         else if (pack == "sample"_L1)
             source = writeSamplePack(folder.path()).value();
         else
             QVERIFY_OK(test::StandInPack(product).writeTo(source));
-        const Result<Outputs> outputs = generateOutputs(product, pattern, source);
+        Result<Outputs> outputs = generateOutputs(product, pattern, source);
         QVERIFY_OK(outputs);
+        if (isWso2Pack) // Each user has unpacked these files in another way.
+            outputs = withoutFileModes(*outputs);
         const QString variant = pack + u'/' + patternName(pattern);
         const Outputs texts = readableOutputs(variant, *outputs);
         if (isUpdatingGoldenFiles()) {
