@@ -28,6 +28,7 @@ das_add_model_library(plan
     jsontree.cpp
     planjson.cpp
     planjsonwriter.cpp
+    planmigration.cpp
     planpaths.cpp
     planvalues.cpp
     pooloptions.cpp

@@ -54,6 +54,8 @@ private slots:
     void plan_round_trips_through_json();
     void keys_are_written_in_a_fixed_order();
     void version_1_plan_gets_one_connection_named_mysql();
+    void version_2_plan_with_every_key_is_read_whole();
+    void event_store_may_be_called_mysql_in_versions_1_and_2();
     void invalid_version_2_content_is_refused_data();
     void invalid_version_2_content_is_refused();
     void unknown_keys_are_kept_at_every_level();
@@ -173,6 +175,26 @@ void TestPlanJson::version_1_plan_gets_one_connection_named_mysql()
     QVERIFY_OK(parsed);
     QCOMPARE(planToJson(*parsed), planToJson(plan));
     QVERIFY(*parsed == plan);
+}
+
+void TestPlanJson::version_2_plan_with_every_key_is_read_whole()
+{
+    const QByteArray json =
+        readFile(test::testSourcesFolder() + u"/data/plans/version2.dasplan"_s).value();
+    const Result<ClusterPlan> plan = planFromJson(json, u"x.dasplan"_s);
+    QVERIFY_OK(plan);
+    QCOMPARE(planToJson(*plan), json);
+}
+
+void TestPlanJson::event_store_may_be_called_mysql_in_versions_1_and_2()
+{
+    const QByteArray version2 =
+        readFile(test::testSourcesFolder() + u"/data/plans/version2.dasplan"_s).value();
+    for (QByteArray json : {sampleJson(), version2}) {
+        const Result<ClusterPlan> plan = planFromJson(json.replace("\"hbase\"", "\"mysql\""), {});
+        QVERIFY_OK(plan);
+        QCOMPARE(plan->eventStore.kind, EventStoreKind::Database);
+    }
 }
 
 void TestPlanJson::invalid_version_2_content_is_refused_data()
@@ -335,8 +357,7 @@ void TestPlanJson::invalid_plan_is_refused_with_its_line_data()
            u": cluster: must be a JSON object: {...}"_s.prepend(QString::number(
                sampleJson().left(sampleJson().indexOf("\"cluster\"")).count('\n') + 1)));
     addRow("event store unknown", sampleJsonWith("\"hbase\"", "\"cassandra\""),
-           u"23: eventStore/kind: \"cassandra\" is not valid; use \"hbase\", \"database\" or "
-           "\"mysql\""_s);
+           u"23: eventStore/kind: \"cassandra\" is not valid; use \"hbase\" or \"database\""_s);
     addRow(
         "quorum as text",
         sampleJsonWith("[\"hbase1.example.com\", \"hbase2.example.com\", \"hbase3.example.com\"]",

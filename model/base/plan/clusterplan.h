@@ -65,10 +65,8 @@ inline constexpr std::array kRoleKeywords{
 inline constexpr std::array kPatternKeywords{
     Keyword{Pattern::FullyDistributed, "fully-distributed"_L1},
     Keyword{Pattern::MinimumHa, "minimum-ha"_L1}, Keyword{Pattern::Custom, "custom"_L1}};
-inline constexpr std::array kEventStoreKeywords{
-    Keyword{EventStoreKind::HBase, "hbase"_L1}, Keyword{EventStoreKind::Database, "database"_L1},
-    // "mysql" is accepted as an alias for "database", because version 1 plan files use it.
-    Keyword{EventStoreKind::Database, "mysql"_L1}};
+inline constexpr std::array kEventStoreKeywords{Keyword{EventStoreKind::HBase, "hbase"_L1},
+                                                Keyword{EventStoreKind::Database, "database"_L1}};
 inline constexpr std::array kSyncKindKeywords{Keyword{DeploymentSyncKind::Svn, "svn"_L1},
                                               Keyword{DeploymentSyncKind::None, "none"_L1}};
 

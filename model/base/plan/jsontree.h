@@ -21,10 +21,13 @@ struct JsonNode {
     bool boolean = false;
     qint64 integerValue = 0;
     double realValue = 0;
-    QString text;
-    std::vector<JsonNode> items;     ///< The elements of a JSON array.
-    std::vector<JsonMember> members; ///< The members of a JSON object, in file order.
-    int line = 0;                    ///< The 1-based line on which the value begins.
+    QString text = {};
+    std::vector<JsonNode> items = {};     ///< The elements of a JSON array.
+    std::vector<JsonMember> members = {}; ///< The members of a JSON object, in file order.
+    int line = 0;                         ///< The 1-based line on which the value begins.
+    /// The keys under which the file has this object, such as "mysql/databases". It is set only if
+    /// a migration has moved the object, so that an error names what the user sees.
+    QString keyPathInFile = {};
 
     /// Returns the first object member with the given key, or nullptr if there is none.
     const JsonMember *member(QStringView key) const;

@@ -2,6 +2,7 @@
 
 #include "base/plan/closestword.h"
 #include "base/plan/jsontree.h"
+#include "base/plan/planmigration.h"
 #include "base/plan/pooloptions.h"
 #include "base/plan/settings.h"
 #include "base/support/log.h"
@@ -62,7 +63,7 @@ class PlanSectionReader {
 public:
     PlanSectionReader(ReadErrorRecorder &errorRecorder, const JsonNode &node, QString path)
         : m_errorRecorder(errorRecorder),
-          m_objectKeyPath(std::move(path)),
+          m_objectKeyPath(node.keyPathInFile.isEmpty() ? std::move(path) : node.keyPathInFile),
           m_object(node.kind == JsonNode::Kind::Object ? &node : nullptr),
           m_line(node.line)
     {
@@ -136,15 +137,6 @@ public:
     {
         if (const JsonNode *node = findValue(key, presence))
             readSection(*node, path(key), section);
-    }
-    void visitObject(QLatin1StringView key, auto &section, auto readFields)
-    {
-        const JsonNode *node = findValue(key, KeyPresence::Required);
-        if (node == nullptr)
-            return;
-        PlanSectionReader reader(m_errorRecorder, *node, path(key));
-        readFields(reader, section);
-        section.unknownKeys = reader.unknownKeys();
     }
     /// Reads a JSON object of named entries, such as "connections", into a list in file order.
     /// Records an error if the object is empty.
@@ -344,54 +336,14 @@ void rejectDuplicateAndPasswordKeys(ReadErrorRecorder &errorRecorder, const Json
 int readFormatVersion(PlanSectionReader &root, const JsonNode &tree)
 {
     root.value("format"_L1, QString(), {u"das-setup-plan"_s});
-    constexpr int kCurrentFormatVersion = 2;
-    const QVariant jsonValue = root.value("version"_L1, kCurrentFormatVersion);
-    const int version = jsonValue.isValid() ? jsonValue.toInt() : kCurrentFormatVersion;
-    if (version < 1 || version > kCurrentFormatVersion)
+    const QVariant jsonValue = root.value("version"_L1, kPlanFormatVersion);
+    const int version = jsonValue.isValid() ? jsonValue.toInt() : kPlanFormatVersion;
+    if (version < 1 || version > kPlanFormatVersion)
         root.recordKeyError(u"version"_s, tree.member(u"version")->value,
                             Text::tr("%1 is not supported; this program supports versions up to %2")
                                 .arg(version)
-                                .arg(kCurrentFormatVersion));
+                                .arg(kPlanFormatVersion));
     return version;
-}
-
-void readVersion1DatabaseNames(PlanSectionReader &namesReader, ClusterPlan &plan)
-{
-    const QString server = plan.connection().name;
-    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
-        Database &database = plan.databases.*sharedDatabase.member;
-        const KeyPresence presence =
-            sharedDatabase.isNeededBy(plan) ? KeyPresence::Required : KeyPresence::Optional;
-        if (sharedDatabase.presence == KeyPresence::Required || sharedDatabase.isEventStoreDatabase)
-            database.name =
-                namesReader.value(sharedDatabase.key, QString(), {}, presence).toString();
-        if (!database.name.isEmpty())
-            database.connection = server;
-    }
-    plan.databases.local.connection = server;
-}
-
-/// Reads a plan file in the old format version 1. That format has a single database server, under
-/// the key "mysql", and stores only the name of each database.
-void readVersion1Plan(PlanSectionReader &root, ClusterPlan &plan)
-{
-    const QLatin1StringView mySqlSectionKey = defaultDatabaseType().name;
-    root.visitSettings(plan);
-    root.visitObject(mySqlSectionKey, plan.connection(),
-                     [&plan, mySqlSectionKey](PlanSectionReader &reader, auto &connection) {
-                         connection.name = mySqlSectionKey;
-                         // Skip the first setting, which is the database server type. Version 1
-                         // plan files supported only MySQL and have no such key.
-                         for (const Setting &setting : settingDescriptions(connection).subspan(1)) {
-                             if (setting.presence != KeyPresence::OmittedIfDefault)
-                                 reader.readSetting(setting, &connection, setting.presence);
-                         }
-                         reader.visitObject("databases"_L1, plan.databases,
-                                            [&plan](PlanSectionReader &names, auto &) {
-                                                readVersion1DatabaseNames(names, plan);
-                                            });
-                     });
-    visitVersionIndependentSections(root, plan);
 }
 
 /// Records an error if a database names a connection that does not exist. Without this check, the
@@ -462,24 +414,17 @@ void forgetRepeatedOrigins(QList<NodePlan> &nodes)
 
 Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
 {
-    const Result<JsonNode> tree = parseJson(json, file);
+    Result<JsonNode> tree = parseJson(json, file);
     if (!tree)
         return std::unexpected(tree.error());
     ReadErrorRecorder errorRecorder(file);
     rejectDuplicateAndPasswordKeys(errorRecorder, *tree, {});
     PlanSectionReader root(errorRecorder, *tree, {});
-    const int version = readFormatVersion(root, *tree);
+    migratePlan(*tree, readFormatVersion(root, *tree));
     ClusterPlan plan;
-    // Read the "eventStore" section first, because it decides which other keys are required. The
-    // plan file needs an event database only if the events are not stored in HBase.
-    root.visitObject("eventStore"_L1, plan.eventStore);
-    if (version == 1) {
-        readVersion1Plan(root, plan);
-    } else {
-        visitPlanSection(root, plan);
-        checkConnectionReferences(errorRecorder, *tree, plan);
-        checkValueFormats(errorRecorder, *tree);
-    }
+    visitPlanSection(root, plan);
+    checkConnectionReferences(errorRecorder, *tree, plan);
+    checkValueFormats(errorRecorder, *tree);
     forgetRepeatedOrigins(plan.nodes);
     plan.unknownKeys = root.unknownKeys();
     if (errorRecorder.error())

@@ -10,8 +10,9 @@
 
 namespace das {
 
-/// Parses the contents of a plan file. Fails on invalid JSON, a missing or duplicate key, a value
-/// of the wrong type or form, a password key, or an unsupported format version.
+/// Parses the contents of a plan file, which may have an older format. Fails on invalid JSON, a
+/// missing or duplicate key, a value of the wrong type or form, a password key, or an unsupported
+/// format version.
 ///
 /// The error contains `file`, the line number and the path of the key, such as "nodes/0/port".
 Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file);

@@ -1,5 +1,6 @@
 #include "base/plan/planjson.h"
 
+#include "base/plan/planmigration.h"
 #include "base/plan/settings.h"
 
 #include <QJsonArray>
@@ -158,7 +159,8 @@ void PlanWriter::write(const QJsonValue &json)
 QByteArray planToJson(const ClusterPlan &plan)
 {
     PlanWriter writer;
-    writer.writeObject(plan, {{u"format"_s, u"das-setup-plan"_s}, {u"version"_s, 2}});
+    writer.writeObject(plan,
+                       {{u"format"_s, u"das-setup-plan"_s}, {u"version"_s, kPlanFormatVersion}});
     return writer.bytes();
 }
 

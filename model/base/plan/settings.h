@@ -64,21 +64,6 @@ std::span<const Setting> settingDescriptions()
     return settingDescriptions(Section());
 }
 
-/// Passes the sections of a plan file from "eventStore" onward to `visitor`. These sections are the
-/// same in file format versions 1 and 2, so both versions share this function.
-void visitVersionIndependentSections(auto &visitor, auto &plan)
-{
-    visitor.visitObject("eventStore"_L1, plan.eventStore);
-    visitor.visitHostEntries("hosts"_L1, plan.hosts);
-    visitor.visitObject("deploymentSync"_L1, plan.deploymentSync);
-    visitor.visitObject("cluster"_L1, plan.cluster);
-    visitor.visitObject("spark"_L1, plan.spark);
-    visitor.visitObject("eventProcessor"_L1, plan.eventProcessor, KeyPresence::Optional);
-    visitor.visitObject("security"_L1, plan.security, KeyPresence::OmittedIfDefault);
-    visitor.visitObject("ssh"_L1, plan.ssh, KeyPresence::OmittedIfDefault);
-    visitor.visitList("nodes"_L1, plan.nodes);
-}
-
 /// Passes the members of `section`, which is the plan or one of its nested structs, to `visitor` in
 /// the order of the plan file.
 ///
@@ -104,7 +89,15 @@ void visitPlanSection(auto &visitor, Section &section)
         visitor.visitNamedObjects("connections"_L1, section.connections);
         visitor.visitObject("databases"_L1, section.databases);
         visitor.visitObject("registry"_L1, section.registry, KeyPresence::OmittedIfDefault);
-        visitVersionIndependentSections(visitor, section);
+        visitor.visitObject("eventStore"_L1, section.eventStore);
+        visitor.visitHostEntries("hosts"_L1, section.hosts);
+        visitor.visitObject("deploymentSync"_L1, section.deploymentSync);
+        visitor.visitObject("cluster"_L1, section.cluster);
+        visitor.visitObject("spark"_L1, section.spark);
+        visitor.visitObject("eventProcessor"_L1, section.eventProcessor, KeyPresence::Optional);
+        visitor.visitObject("security"_L1, section.security, KeyPresence::OmittedIfDefault);
+        visitor.visitObject("ssh"_L1, section.ssh, KeyPresence::OmittedIfDefault);
+        visitor.visitList("nodes"_L1, section.nodes);
     }
 }
 
