@@ -149,7 +149,7 @@ with_lines() { # LIST COMMAND...
 # installation folder, and `server_home`, which is the absolute path of `server_folder`.
 read_settings() { # RECORD
     get "$1" format
-    if [ "$value" != 1 ]; then
+    if [ "$value" != 1 ] && [ "$value" != 2 ]; then
         refuse no-record "$1 is missing or damaged. Install a bundle in $home."
     fi
     get "$1" bundle

@@ -122,6 +122,16 @@ QString parametersOfUrl(const QString &jdbcUrl)
     return withPasswordsMasked(url ? url->options : withoutUrlPassword(jdbcUrl).section(u'?', 1));
 }
 
+/// Returns the keys of all databases that a plan can have, in alphabetical order.
+QStringList allDatabaseKeys()
+{
+    QStringList keys{kLocalRegistryJsonKey};
+    for (const SharedDatabase &database : sharedDatabases())
+        keys.append(database.key);
+    keys.sort();
+    return keys;
+}
+
 /// Collects the settings of one version of a node's files.
 class NodeSettingsReader {
 public:
@@ -153,8 +163,9 @@ private:
     {
         if (setting.label.isEmpty())
             setting.label = labelOfPlanKey(setting.name);
-        if (!setting.after.isEmpty())
-            m_settings.append(setting);
+        if (setting.after.isEmpty())
+            setting.after = kNoSettingValue;
+        m_settings.append(setting);
     }
 
     /// Returns nullptr if the product lacks the edit.
@@ -248,7 +259,10 @@ private:
 
     void addPlace(const QString &databaseKey, const QString &place)
     {
-        add({.name = u"databases/%1/place"_s.arg(databaseKey),
+        const QString name = u"databases/%1/place"_s.arg(databaseKey);
+        if (findSetting(m_settings, name) != nullptr)
+            return; // HBase has the events, and not the datasource of the same key.
+        add({.name = name,
              .after = place,
              .label = u"Database (%1)"_s.arg(databaseTitle(databaseKey)),
              .risk = kDataLeftBehindRisk});
@@ -276,7 +290,8 @@ private:
     void addForDatabases(const RecordedSetting &setting, const QMap<QString, QString> &valueByKey)
     {
         const QStringList values = valueByKey.values();
-        for (const auto &[key, value] : valueByKey.asKeyValueRange()) {
+        for (const QString &key : allDatabaseKeys()) {
+            const QString value = valueByKey.value(key);
             RecordedSetting own = setting;
             own.name = u"databases/%1/%2"_s.arg(key, setting.name);
             own.after = value;
@@ -293,12 +308,10 @@ private:
         QMap<QString, QString> parameters;
         QMap<QString, QString> driverClasses;
         QMap<QString, QString> pools;
-        for (const QString &key : m_home.datasourceNamesByDatabase.keys()) {
+        for (const QString &key : allDatabaseKeys()) {
             const InstalledDatasource *source = m_home.datasourceForDatabase(key);
-            if (source == nullptr)
-                continue;
-            addPlace(key, placeOfData(*source));
-            if (isEmbeddedUrl(source->url))
+            addPlace(key, source == nullptr ? QString() : placeOfData(*source));
+            if (source == nullptr || isEmbeddedUrl(source->url))
                 continue;
             const bool hasPasswordInUrl =
                 readJdbcUrl(source->url).value_or(DatabaseUrl()).urlContainedPassword;
@@ -328,14 +341,13 @@ private:
         QString url = valueOf("sync.url");
         while (url.endsWith(u'/'))
             url.chop(1);
-        if (url.isEmpty())
-            return;
         add({.name = u"deploymentSync/url"_s,
              .after = withoutUrlPassword(url),
              .risk = kRepositoryRisk,
              .file = fileOf("sync.url")});
         add({.name = u"deploymentSync/password"_s,
-             .after = fingerprintOfPassword(m_files.value(u"sync.password"_s)),
+             .after = url.isEmpty() ? QString()
+                                    : fingerprintOfPassword(m_files.value(u"sync.password"_s)),
              .label = u"Subversion password"_s,
              .kind = SettingKind::Password,
              .risk = kServicePasswordRisk,

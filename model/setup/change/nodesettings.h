@@ -10,7 +10,7 @@
 namespace das {
 
 /// Returns the settings that `files` have, with their values in RecordedSetting::after. A setting
-/// that the files lack is left out.
+/// that the files lack has the value kNoSettingValue.
 ///
 /// A password has a fast hash as its value, which must stay in memory. Call withSlowHashes() before
 /// you write it, or compare it with a record.

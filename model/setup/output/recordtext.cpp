@@ -35,7 +35,7 @@ private:
 void addIdentity(RecordLines &lines, const ClusterPlan &plan, const NodePlan &node,
                  const BundleStamp &stamp)
 {
-    lines.add("format", u"1"_s);
+    lines.add("format", QString::number(kRecordFormat));
     lines.add("bundle", stamp.deployment);
     lines.add("time",
               timeOfDeploymentId(stamp.deployment).toString(u"yyyy-MM-dd HH:mm:ss 'UTC'"_s));
@@ -134,7 +134,7 @@ void addJars(RecordLines &lines, const NodeNeeds &needs, const ChangeSet &change
 
 void addSettings(RecordLines &lines, const ClusterPlan &plan, const ChangeSet &changes)
 {
-    lines.addHeading("setting NAME LABEL BEFORE AFTER KIND RESTART RISK FILE, with tabs");
+    lines.addHeading("setting NAME LABEL BEFORE AFTER KIND RESTART RISK FILE SINCE, with tabs");
     lines.add("follows", changes.followedDeployment);
     for (const RecordedSetting &setting : withSlowHashes(changes.settings, plan.cluster.domain))
         lines.add("setting", setting.toRecordLine());

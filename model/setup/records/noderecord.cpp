@@ -16,6 +16,45 @@ const QStringList kRestartNeedWords{u"no"_s, u"yes"_s, u"all"_s};
 /// The words for the values of RecordedSetting::Kind.
 const QStringList kSettingKindWords{u"text"_s, u"key"_s, u"password"_s, u"jar"_s};
 
+/// Returns the names of the settings that format 1 of the record knows. Never add to this list.
+const QStringList &settingNamesOfFormat1()
+{
+    static const QStringList names = [] {
+        QStringList list =
+            u"cluster/enabled cluster/domain cluster/membership cluster/failoverSeconds "
+            "cluster/timeZone cluster/publicName cluster/publicPort cluster/taskServers "
+            "cluster/wellKnownMembers node/ip node/port node/portOffset node/offsetOption "
+            "node/heapSize node/hostName node/managementHostName node/roles node/start "
+            "node/javaHome registry/configPath registry/mount eventStore/hbaseMaster "
+            "eventStore/hdfs eventStore/dfsDataDir eventStore/keepDays eventStore/innoDb "
+            "eventStore/nameNodes deploymentSync/kind deploymentSync/user "
+            "deploymentSync/appendTenantId deploymentSync/commits deploymentSync/url "
+            "deploymentSync/password spark/master spark/masterCount spark/compressionCodec "
+            "spark/symbolicLink spark/timeZone eventProcessor/persistence eventProcessor/mode "
+            "security/administrator security/key security/certificate "
+            "security/keystorePassword"_s.split(u' ');
+        const QStringList databases = u"users registry configRegistry metrics processedData "
+                                      "eventStore statistics geolocation local"_s.split(u' ');
+        for (const QString &key :
+             u"place user password urlOptions driverClass pool"_s.split(u' ')) {
+            for (const QString &database : databases)
+                list.append(u"databases/%1/%2"_s.arg(database, key));
+        }
+        return list;
+    }();
+    return names;
+}
+
+/// Adds the lines that format 1 leaves out, which are those of the settings without a value. A
+/// record without any settings says nothing about them.
+void addOmittedSettingsOfFormat1(QList<RecordedSetting> &settings)
+{
+    for (const QString &name : settings.isEmpty() ? QStringList() : settingNamesOfFormat1()) {
+        if (findSetting(settings, name) == nullptr)
+            settings.append({.name = name, .after = kNoSettingValue});
+    }
+}
+
 RecordedSetting parseRecordedSetting(const QString &text)
 {
     QStringList fields = text.split(u'\t');
@@ -65,7 +104,8 @@ QString RecordedSetting::toRecordLine() const
                        kSettingKindWords[qsizetype(kind)],
                        restartNeedWord(restartNeed),
                        risk,
-                       file};
+                       file,
+                       settingNamesOfFormat1().contains(name) ? u"1"_s : QString()};
     for (QString &field : fields)
         field = field.isEmpty() ? u"-"_s : oneLine(field).replace(u'\t', u' ');
     return fields.join(u'\t');
@@ -82,14 +122,24 @@ QList<RecordedSetting> withEarlierValues(QList<RecordedSetting> settings,
 {
     for (RecordedSetting &setting : settings) {
         const RecordedSetting *previous = findSetting(earlier, setting.name);
-        setting.before = previous == nullptr ? kNoSettingValue : previous->after;
-        if (previous != nullptr && previous->file != setting.file)
+        const bool hasValue = setting.after != kNoSettingValue;
+        if (previous == nullptr) {
+            setting.before = hasValue ? kUnrecordedSettingValue : kNoSettingValue;
+            continue;
+        }
+        // Only the files that have a value can say what its label and its file are.
+        if (!hasValue && previous->after != kNoSettingValue) {
+            setting = *previous;
+            setting.after = kNoSettingValue;
+        }
+        setting.before = previous->after;
+        if (previous->after != kNoSettingValue && previous->file != setting.file)
             setting.file.clear();
     }
     for (RecordedSetting setting : earlier) {
-        if (findSetting(settings, setting.name) != nullptr)
+        if (setting.after == kNoSettingValue || findSetting(settings, setting.name) != nullptr)
             continue;
-        setting.before = std::exchange(setting.after, kNoSettingValue);
+        setting.before = std::exchange(setting.after, kUnrecordedSettingValue);
         settings.append(setting);
     }
     return settings;
@@ -134,9 +184,12 @@ std::optional<NodeRecord> parseNodeRecord(const QByteArray &text)
             values.insert(key, value);
     }
     record.deployment = values.value(u"bundle"_s);
-    if (values.value(u"format"_s) != "1"_L1 || record.deployment.isEmpty() ||
+    const int format = values.value(u"format"_s).toInt();
+    if (format < 1 || format > kRecordFormat || record.deployment.isEmpty() ||
         !std::ranges::all_of(record.files, isSafeRelativePath, &RecordedFile::path))
         return std::nullopt;
+    if (format == 1)
+        addOmittedSettingsOfFormat1(record.settings);
     record.runId = values.value(u"run"_s);
     record.author = values.value(u"by"_s);
     record.clusterId = values.value(u"cluster-id"_s);

@@ -20,6 +20,9 @@ inline const QString kBackupFolderName = u"das-setup-backup"_s;
 inline const QString kStateFolderName = u"das-setup-state"_s;
 inline const QString kHistoryPath = u"das-setup-state/history"_s;
 
+/// The value of the line "format" in the records that this program writes.
+inline constexpr int kRecordFormat = 2;
+
 /// Returns the ID of a set of bundles, or of a run, that is created at `time`. IDs sort by time.
 QString deploymentIdAt(const QDateTime &time);
 /// Returns the time at which the ID was created, in whole seconds, or an invalid time.
@@ -69,6 +72,9 @@ struct RecordedFile {
 
 /// The value of a setting that a node's files lack.
 inline const QString kNoSettingValue = u"none"_s;
+/// The value of a setting for which a record has no line, because its version of DAS Setup did not
+/// know the setting.
+inline const QString kUnrecordedSettingValue = u"not recorded"_s;
 /// The value of a key or a password that is the one of the product pack.
 inline const QString kDefaultSettingValue = u"default"_s;
 
@@ -102,7 +108,8 @@ struct RecordedSetting {
 const RecordedSetting *findSetting(const QList<RecordedSetting> &settings, const QString &name);
 
 /// Returns `settings` with the values that `earlier` has as their RecordedSetting::before. A
-/// setting that only one of the lists has is kNoSettingValue in the other.
+/// setting that has a value in one list, and is missing in the other, is kUnrecordedSettingValue
+/// there.
 QList<RecordedSetting> withEarlierValues(QList<RecordedSetting> settings,
                                          const QList<RecordedSetting> &earlier);
 

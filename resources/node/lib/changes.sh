@@ -395,13 +395,14 @@ is_copy_of_jar() { # PATH JAR
 # ---- Settings --------------------------------------------------------------------------------------------------------
 # The script knows no setting. A record describes each one, and each risk, in lines whose fields have tabs between them:
 #
-#   setting NAME LABEL BEFORE AFTER KIND RESTART RISK FILE
+#   setting NAME LABEL BEFORE AFTER KIND RESTART RISK FILE SINCE
 #   risk NAME TRIGGER SCOPE TEXT
 #
-# AFTER is the value in the bundle, and BEFORE the one in the files from which the bundle was made. A setting without a
-# line has the value "none". KIND is "text", "key", "password" or "jar". The values of a key and a password are
+# AFTER is the value in the bundle, and BEFORE the one in the files from which the bundle was made. Either is "none" if
+# the files lack the setting. KIND is "text", "key", "password" or "jar". The values of a key and a password are
 # fingerprints, which are never printed. RESTART is "no", "yes" or "all". RISK names the lines "risk" that apply to the
-# setting, and is also the name for --accept. FILE has the value, or is a pattern for the versions of a jar.
+# setting, and is also the name for --accept. FILE has the value, or is a pattern for the versions of a jar. SINCE is 1
+# if format 1 of the record knows the setting.
 #
 # TRIGGER says which changes are a risk, and SCOPE on which nodes; see is_triggered and is_in_scope below.
 
@@ -432,6 +433,7 @@ print_changed_settings() { # EARLIER LATER
     } | awk -v command="$command" -v scopes=" $scopes " '
         part != "findings" && $1 == "bundle" { id[part] = $2 }
         part != "findings" && $1 == "domain" { domain[part] = $0 }
+        part != "findings" && $1 == "format" { format[part] = $2 }
         part != "findings" && FNR == 1 { source[part] = FILENAME }
         part == "later" && $1 == "follows" { follows = $2 }
         part != "findings" && $1 == "setting" {
@@ -439,6 +441,11 @@ print_changed_settings() { # EARLIER LATER
             name = field[1]
             before[part, name] = field[3]
             after[part, name] = field[4]
+            has_settings[part] = 1
+            if (format[part] == 1 || field[9] == 1)
+                is_in_format_1[name] = 1
+            if (field[3] == "none" && field[4] == "none")
+                next # Only the files that have a value can say what its label and its file are.
             if (!(name in label)) {
                 names[++name_count] = name
                 label[name] = field[2]
@@ -471,10 +478,15 @@ print_changed_settings() { # EARLIER LATER
             if (now == "-")
                 paths[++path_count] = path
             exists["to", path] = (wanted != "-")
+            if (path !~ /^(das-setup\/|START-HERE[.]txt$|UPDATE[.]txt$)/)
+                changes_product = 1
         }
 
+        # A record lacks the settings that are newer than it. Format 1 also leaves out those that have no value.
         function value_in(values, record, name) {
-            return ((record, name) in values) ? values[record, name] "" : "none"
+            if ((record, name) in values)
+                return values[record, name] ""
+            return (format[record] == 1 && has_settings[record] && is_in_format_1[name]) ? "none" : "not recorded"
         }
 
         # Sets `from` and `to`. If LATER was made from the files that the node had under EARLIER, it knows their values
@@ -508,10 +520,13 @@ print_changed_settings() { # EARLIER LATER
             return (jars == "") ? "none" : substr(jars, 3)
         }
 
-        # Returns true if the setting changes, and sets `from` and `to`. A value stays if its file does.
+        # Returns true if the setting changes, and sets `from` and `to`. A value stays if its file does. An
+        # unrecorded value may change if the other record has a value, and a file of the product changes.
         function changes(name,    path) {
             if (kind[name] != "jar") {
                 read_values(name)
+                if (is_unrecorded() && (!changes_product || from == "none" || to == "none"))
+                    return 0
                 return from != to && (file[name] == "-" || (file[name] in state))
             }
             from = list_jars(name, "from")
@@ -522,6 +537,7 @@ print_changed_settings() { # EARLIER LATER
             return 0
         }
 
+        function is_unrecorded() { return from == "not recorded" || to == "not recorded" }
         function is_own(value) { return value != "none" && value != "default" }
         function is_number(value) { return value ~ /^-?[0-9]+$/ }
         function is_in_scope(scope) { return index(scopes, " " scope " ") > 0 }
@@ -538,6 +554,8 @@ print_changed_settings() { # EARLIER LATER
 
         # The fingerprint of a password has the cluster domain as its salt.
         function describe(name) {
+            if (kind[name] != "text" && is_unrecorded())
+                return "may change, because it was not recorded"
             if (kind[name] == "password" && has_other_salt && is_own(from) && is_own(to))
                 return "cannot be compared, because the cluster domain changes"
             if (kind[name] == "password" || kind[name] == "key" || from == to)

@@ -220,6 +220,8 @@ private slots:
 
     void open_restart_is_reported_until_an_undo_or_a_restart()
     {
+        m_fixture->changes.settings.prepend(
+            {.name = u"start"_s, .after = u"off"_s, .label = u"Start"_s});
         QCOMPARE(installNewBundle().exitCode, 0);
         VERIFY_RUN(start(), 0, "is running with these files");
         const QString startLine =
@@ -246,8 +248,7 @@ private slots:
         VERIFY_RUN(installNewBundle(), 0, "No restart is needed");
         VERIFY_RUN(run(u"status"_s), 0, "is running with these files");
         // The start command is such a setting, which changes no file of the product.
-        m_fixture->changes.settings.append(
-            {.name = u"start"_s, .after = u"on"_s, .label = u"Start"_s});
+        m_fixture->changes.settings.first().after = u"on"_s;
         VERIFY_RUN(installNewBundle(), 0, "must restart");
         VERIFY_RUN(run(u"status"_s), 1, "A restart is pending");
         VERIFY_RUN(run(u"undo"_s, {m_fixture->bundleId}), 0, "No restart is needed");

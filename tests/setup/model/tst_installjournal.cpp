@@ -198,7 +198,7 @@ private slots:
         VERIFY_RUN(install(), 0, "Colour: blue -> edited\n");
         VERIFY_RUN(undo(), 0, "Colour: edited -> blue\n");
 
-        settings.clear();
+        settings = {{u"colour"_s, kNoSettingValue, kNoSettingValue, u"Colour"_s}};
         m_fixture->regenerateBundle();
         VERIFY_RUN(install(), 0, "Colour: blue -> none\n");
         VERIFY_RUN(undo(), 0, "Colour: none -> blue\n");

@@ -99,6 +99,49 @@ private slots:
                      qPrintable(setting.name));
     }
 
+    void every_node_has_a_line_for_every_setting()
+    {
+        const auto namesFor = [](Pattern pattern, const QString &product) {
+            QStringList names;
+            for (const RecordedSetting &setting :
+                 configure(samplePlan(pattern, product)).value().settings)
+                names.append(setting.name);
+            names.sort();
+            return names;
+        };
+        QStringList names = namesFor(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+        QCOMPARE(namesFor(Pattern::MinimumHa, u"wso2ei-6.1.1"_s), names);
+        QCOMPARE(namesFor(Pattern::MinimumHa, u"wso2am-analytics-2.2.0"_s), names);
+        QCOMPARE(names.removeDuplicates(), 0);
+    }
+
+    void missing_line_means_none_only_for_the_settings_of_format_1_data()
+    {
+        QTest::addColumn<QByteArray>("lines");
+        QTest::addColumn<QString>("name");
+        QTest::addColumn<QString>("before");
+        const QByteArray line = "setting node/port\tPort\tnone\t4000\ttext\tyes\t-\t-\n";
+        const QString known = u"cluster/timeZone"_s;
+        QTest::newRow("format 1") << "format 1\n" + line << known << kNoSettingValue;
+        QTest::newRow("a later setting")
+            << "format 1\n" + line << u"cluster/colour"_s << kUnrecordedSettingValue;
+        QTest::newRow("no settings") << "format 1\n"_ba << known << kUnrecordedSettingValue;
+        QTest::newRow("format 2") << "format 2\n" + line << known << kUnrecordedSettingValue;
+    }
+    void missing_line_means_none_only_for_the_settings_of_format_1()
+    {
+        QFETCH(const QByteArray, lines);
+        QFETCH(const QString, name);
+        QFETCH(const QString, before);
+        const QList<RecordedSetting> earlier =
+            parseNodeRecord("bundle 1\n" + lines).value().settings;
+        QCOMPARE(withEarlierValues({{.name = name, .after = u"set"_s}}, earlier).first().before,
+                 before);
+        QCOMPARE(
+            withEarlierValues({{.name = name, .after = kNoSettingValue}}, earlier).first().before,
+            kNoSettingValue);
+    }
+
     void password_has_a_slow_hash_with_the_domain_as_its_salt()
     {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
