@@ -8,6 +8,7 @@
 #include "base/support/text.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 
 #include <algorithm>
 #include <array>
@@ -52,6 +53,8 @@ QList<NodePlan> ClusterChange::removedNodes() const
 
 QStringList ClusterChange::describe() const
 {
+    if (unreadableEntry)
+        return {Text::tr("This entry cannot be read, so its change and its steps are unknown.")};
     if (isFirstInstallation())
         return {};
     QStringList lines;
@@ -109,6 +112,10 @@ QJsonObject changesToJson(const QList<ClusterChange> &changes)
 {
     QJsonArray entries;
     for (const ClusterChange &change : changes) {
+        if (change.unreadableEntry) {
+            entries.append(*change.unreadableEntry);
+            continue;
+        }
         QJsonObject entry{{u"id"_s, change.id},
                           {u"plan"_s, QString::fromUtf8(planToJson(change.plan))},
                           {u"earlierTime"_s, change.earlierTime.toString(Qt::ISODate)},
@@ -125,19 +132,27 @@ QJsonObject changesToJson(const QList<ClusterChange> &changes)
     return {{u"changes"_s, entries}};
 }
 
-QList<ClusterChange> changesFromJson(const QJsonObject &json)
+QList<ClusterChange> changesFromJson(const QByteArray &json)
 {
+    const QJsonValue list = QJsonDocument::fromJson(json).object().value(u"changes"_s);
+    if (!list.isArray() && !json.isEmpty())
+        return {{.unreadableEntry = QString::fromUtf8(json)}};
     QList<ClusterChange> changes;
-    const QJsonArray entries = json[u"changes"_s].toArray();
+    const QJsonArray entries = list.toArray();
     for (const QJsonValue entry : entries) {
+        const QString id = oneLine(entry[u"id"_s].toString());
         const std::optional<ClusterPlan> plan =
             readStoredPlan(entry[u"plan"_s].toString().toUtf8());
-        if (!plan)
+        const std::optional<ClusterPlan> earlierPlan =
+            readStoredPlan(entry[u"earlierPlan"_s].toString().toUtf8());
+        if (!plan || (!earlierPlan && !entry[u"earlierPlan"_s].isUndefined())) {
+            changes.append({.id = id, .unreadableEntry = entry});
             continue;
+        }
         ClusterChange change{
-            .id = oneLine(entry[u"id"_s].toString()),
+            .id = id,
             .plan = *plan,
-            .earlierPlan = readStoredPlan(entry[u"earlierPlan"_s].toString().toUtf8()),
+            .earlierPlan = earlierPlan,
             .earlierTime = QDateTime::fromString(entry[u"earlierTime"_s].toString(), Qt::ISODate),
             .newRetentionDays = entry[u"keepDays"_s].toInt(),
             .needsRestart = entry[u"needsRestart"_s].toBool(true),

@@ -43,7 +43,11 @@ struct ClusterChange {
     QStringList confirmedRisks =
         {}; ///< The English text of each risk that the sender has accepted.
 
-    bool isFirstInstallation() const { return installedNodes.isEmpty(); }
+    /// The saved form of an entry that cannot be read. Only `id` is known of it. It stays in the
+    /// list as it is, because another version of DAS Setup may be able to read it.
+    std::optional<QJsonValue> unreadableEntry = {};
+
+    bool isFirstInstallation() const { return installedNodes.isEmpty() && !unreadableEntry; }
     bool changesCertificate() const { return writtenFiles.contains(kNodeKeystoreName); }
     /// Returns the nodes of `earlierPlan` that have left the cluster.
     QList<NodePlan> removedNodes() const;
@@ -63,7 +67,8 @@ bool hasNode(const ClusterPlan &plan, const NodePlan &node);
 QString describePasswordChange(const QString &name);
 
 QJsonObject changesToJson(const QList<ClusterChange> &changes);
-/// Returns the changes that changesToJson() has saved, without the damaged ones.
-QList<ClusterChange> changesFromJson(const QJsonObject &json);
+/// Returns the changes that changesToJson() has saved as `json`, which may be empty. A damaged list
+/// becomes one ClusterChange::unreadableEntry.
+QList<ClusterChange> changesFromJson(const QByteArray &json);
 
 } // namespace das

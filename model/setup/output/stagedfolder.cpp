@@ -58,14 +58,19 @@ QByteArray readExportFileList(const QString &folder)
     return readFile(folder + u'/' + kExportFileListName).value_or(QByteArray());
 }
 
-/// Returns the JSON that follows `prefix` in a line of the list of the files exported to `folder`.
-QJsonObject readExportedObject(const QString &folder, const QByteArray &prefix)
+/// Returns the text that follows `prefix` in a line of the list of the files exported to `folder`.
+QByteArray readExportedLine(const QString &folder, const QByteArray &prefix)
 {
     for (const QByteArray &line : readExportFileList(folder).split('\n')) {
         if (line.startsWith(prefix))
-            return QJsonDocument::fromJson(line.sliced(prefix.size())).object();
+            return line.sliced(prefix.size());
     }
     return {};
+}
+
+QJsonObject readExportedPlanIdentity(const QString &folder)
+{
+    return QJsonDocument::fromJson(readExportedLine(folder, kPlanIdentityLinePrefix)).object();
 }
 
 /// Returns true if the plan being exported (`current`) is the one that was last exported to the
@@ -177,21 +182,21 @@ void removeAbandonedStagingFolders(const QString &target)
 
 bool belongsToOtherPlan(const QString &folder, const DeploymentInput &input)
 {
-    const QJsonObject recorded = readExportedObject(folder, kPlanIdentityLinePrefix);
+    const QJsonObject recorded = readExportedPlanIdentity(folder);
     return !recorded.isEmpty() && !isSamePlan(planIdentity(input), recorded);
 }
 
 bool containsForeignFiles(const QString &folder, const QStringList &names)
 {
-    return readExportedObject(folder, kPlanIdentityLinePrefix).isEmpty() &&
+    return readExportedPlanIdentity(folder).isEmpty() &&
            std::ranges::any_of(names, [&folder](const QString &name) {
                return QFileInfo::exists(folder + u'/' + name);
            });
 }
 
-QJsonObject readExportNote(const QString &folder)
+QByteArray readExportNote(const QString &folder)
 {
-    return readExportedObject(folder, kExportNoteLinePrefix);
+    return readExportedLine(folder, kExportNoteLinePrefix);
 }
 
 FolderCreationGuard::FolderCreationGuard(const QString &path)
@@ -223,8 +228,7 @@ StagedFolder::StagedFolder(const QString &target, const DeploymentInput &input)
     const QJsonObject owner = planIdentity(input);
     m_fileListLinesWithoutHash =
         kPlanIdentityLinePrefix + QJsonDocument(owner).toJson(QJsonDocument::Compact) + '\n';
-    const QJsonObject previousPlanIdentity =
-        readExportedObject(m_targetFolder, kPlanIdentityLinePrefix);
+    const QJsonObject previousPlanIdentity = readExportedPlanIdentity(m_targetFolder);
     if (!m_state || previousPlanIdentity.isEmpty() || isSamePlan(owner, previousPlanIdentity))
         return;
     const QString file = previousPlanIdentity[u"file"_s].toString();

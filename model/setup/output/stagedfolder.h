@@ -23,8 +23,8 @@ bool belongsToOtherPlan(const QString &folder, const DeploymentInput &input);
 /// Returns true if `folder` has one of the files or folders `names`, but no record of an export.
 bool containsForeignFiles(const QString &folder, const QStringList &names);
 
-/// Returns what the last export to `folder` has passed to StagedFolder::addNote(), if anything.
-QJsonObject readExportNote(const QString &folder);
+/// Returns the JSON that the last export to `folder` has passed to StagedFolder::addNote(), if any.
+QByteArray readExportNote(const QString &folder);
 
 /// Creates a folder and its missing parents. The destructor removes them if they are still empty.
 class FolderCreationGuard {

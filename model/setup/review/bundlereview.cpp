@@ -317,13 +317,15 @@ QList<ClusterChange> changesWithNewSet(const OfflineReview &planned, const Clust
                                        const EarlierBundles &earlier, const QString &folder)
 {
     const Review &review = planned.review;
-    if (review.earlierBundles && !review.hasChanges() && !earlier.changes.isEmpty())
+    const bool isLastChangeKnown =
+        !earlier.changes.isEmpty() && !earlier.changes.last().unreadableEntry;
+    if (review.earlierBundles && !review.hasChanges() && isLastChangeKnown)
         return earlier.changes;
     ClusterChange change = changeOfReview(review, plan);
     if (const auto &last = review.earlierBundles ? review.earlierBundles : review.lastDeployment) {
         change.earlierPlan = last->plan;
         change.earlierTime = last->time;
-    } else if (!earlier.changes.isEmpty()) {
+    } else if (isLastChangeKnown) {
         // The zips have gone, so the review has compared with the product pack.
         change.earlierPlan = earlier.changes.last().plan;
         change.earlierTime = timeOfDeploymentId(earlier.changes.last().id);
@@ -382,6 +384,11 @@ Result<BundleReview> reviewBundles(const DeploymentInput &input, const QString &
             result.review.changedPasswordNames.removeIf(
                 [&](const QString &name) { return missingNames.contains(name); });
         }
+        if (std::ranges::any_of(earlier.changes, [](const ClusterChange &change) {
+                return change.unreadableEntry.has_value();
+            }))
+            result.review.notes.append(Text::tr("An entry in the list of earlier sets cannot be "
+                                                "read. The runbook names it, but not its steps."));
         // node.sh asks the node's administrator about the other risks.
         result.review.risks.removeIf(
             [](Risk risk) { return std::ranges::count(kExportRisks, risk) == 0; });

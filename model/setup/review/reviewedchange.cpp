@@ -5,8 +5,6 @@
 #include "base/support/fileio.h"
 #include "base/support/languages.h"
 
-#include <QJsonDocument>
-
 namespace das {
 
 namespace {
@@ -59,7 +57,7 @@ ClusterChange changeOfReview(const Review &review, const ClusterPlan &plan)
 QList<ClusterChange> readChangesOfFolder(const QString &folder)
 {
     const Result<QByteArray> json = readRegularFile(folder + u'/' + kChangeHistoryPath);
-    return changesFromJson(QJsonDocument::fromJson(json.value_or(QByteArray())).object());
+    return changesFromJson(json.value_or(QByteArray()));
 }
 
 } // namespace das
