@@ -2,7 +2,6 @@
 
 #include "base/plan/databases.h"
 #include "base/plan/storedplan.h"
-#include "base/profile/poolsettings.h"
 #include "base/profile/purging.h"
 #include "base/support/oneline.h"
 #include "base/support/text.h"
@@ -77,28 +76,6 @@ void addSettings(Review &review, const ClusterPlan &before, const ClusterPlan &a
     }
 }
 
-/// Names the settings that datasources get although the plan has not changed, because an earlier
-/// version of DAS Setup did not write them.
-void noteNewDatasourceSettings(Review &review, const QList<FileChange> &files)
-{
-    const auto gains = [&files](const char *text) {
-        return std::ranges::any_of(files, [text](const FileChange &file) {
-            return file.after.count(text) > file.before.count(text);
-        });
-    };
-    if (gains("<maxAge>20000<"))
-        review.notes.append(
-            Text::tr(
-                "The datasources get these pool settings, to survive failures of the database: %1")
-                .arg(poolSettingsAsXml(missingPoolSettings({}, {}))));
-    for (const char *parameter : {"failOverReadOnly", "targetServerType", "connectTimeout"}) {
-        if (gains(parameter))
-            review.notes.append(
-                Text::tr("The JDBC URLs get the parameter %1.").arg(QLatin1StringView(parameter)));
-    }
-    review.notes.removeDuplicates();
-}
-
 void addEffects(Review &review, const SettingEffects &effects)
 {
     review.changedPasswordNames += effects.changedPasswordNames;
@@ -131,7 +108,7 @@ NodeReview reviewOfNode(const PendingChanges &pending, const NodeInstallation &s
 }
 
 /// Adds the notes and the risks of one node's `changes`.
-void addNotesAndRisks(Review &review, const ChangeSet &changes, const NodeInstallation &state)
+void addNotesAndRisks(Review &review, const ChangeSet &changes)
 {
     if (!changes.keyNote.isEmpty())
         review.notes.append(changes.keyNote);
@@ -139,8 +116,6 @@ void addNotesAndRisks(Review &review, const ChangeSet &changes, const NodeInstal
         review.notes.append(Text::tr("%1 gets the settings, the passwords, the key and the jars "
                                      "of %2.")
                                 .arg(changes.nodeId, changes.peerId));
-    if (state.history.isDeployed())
-        noteNewDatasourceSettings(review, changes.files);
     if (changes.drivers.mayDowngrade && !review.risks.contains(Risk::OlderDriver))
         review.risks.append(Risk::OlderDriver);
     if (changes.drivers.replacesSharedJar && !review.risks.contains(Risk::SharedDriver))
@@ -295,7 +270,7 @@ void addComparison(Review &review, const DeploymentInput &input, const Installat
             continue;
         const NodeInstallation &nodeState = *state.find(planned.id);
         NodeReview &node = review.filesByNode[planned.id] = reviewOfNode(*pending, nodeState);
-        addNotesAndRisks(review, pending->changes, nodeState);
+        addNotesAndRisks(review, pending->changes);
         addRisksOfDeployment(review, *pending, nodeState);
         if (const ChangeSet &changes = pending->changes; !changes.unrecordedPaths.isEmpty()) {
             node.notes.append(
