@@ -18,6 +18,7 @@ install_missing packaging/packages-build packaging/packages-portable
 toolchain=${XDG_CACHE_HOME:-$HOME/.cache}/das-setup/toolchain-$(cat packaging/portable/conda-packages packaging/packages-build | sha256sum | cut -c 1-8)
 if [ ! -f "$toolchain/complete" ]; then
     rm -rf "$toolchain" build/portable
+    # The list has expat because the linker flags of APR-util 1.6.3 name it, although that package lacks libexpat.so.
     micromamba create --yes --quiet --prefix "$toolchain" --channel conda-forge --file packaging/portable/conda-packages
     # conda-forge has no suitable builds of dtl, Mustache, the ZooKeeper client and QtKeychain for Qt 6, so copy Debian's. Those
     # builds work with glibc 2.17.

@@ -81,8 +81,8 @@ QString withParts(QString text)
 }
 
 /// Returns the template `name` in the form that the library gets. A line that has only a section
-/// tag or a comment must leave no trace, but the library leaves an empty line for some of them
-/// (findings/mustache-standalone-lines.sh). Such lines are therefore joined here, and the library
+/// tag or a comment must leave no trace, but the library leaves an empty line for a skipped section
+/// and for a comment (Kainjow Mustache 4.1). Such lines are therefore joined here, and the library
 /// sees no line breaks.
 std::string readTemplate(const QString &name)
 {
