@@ -7,10 +7,12 @@
 #include <QTest>
 
 #include <fcntl.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <array>
+#include <csignal>
 
 using namespace Qt::StringLiterals;
 
@@ -52,6 +54,31 @@ private slots:
         QCOMPARE(
             QDir(folder.path()).entryList(QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot),
             QStringList());
+    }
+
+    void partial_write_names_its_cause_and_keeps_the_old_file()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"a"_s);
+        QVERIFY_OK(writeFile(path, "old", kPublicFileMode));
+        // A limit on the size of files cuts a write short, as a full disk does.
+        rlimit limit{};
+        QCOMPARE(::getrlimit(RLIMIT_FSIZE, &limit), 0);
+        const rlimit lowLimit{.rlim_cur = 1000, .rlim_max = limit.rlim_max};
+        const auto handler = std::signal(SIGXFSZ, SIG_IGN);
+        QList<Result<>> results;
+        QCOMPARE(::setrlimit(RLIMIT_FSIZE, &lowLimit), 0);
+        for (const qsizetype size : {2'000, 200'000}) { // Qt buffers only the first size.
+            for (const QFileDevice::Permissions mode : {kPublicFileMode, kPrivateFileMode})
+                results.append(writeFile(path, QByteArray(size, 'x'), mode));
+        }
+        QCOMPARE(::setrlimit(RLIMIT_FSIZE, &limit), 0);
+        std::signal(SIGXFSZ, handler);
+        for (const Result<> &result : std::as_const(results))
+            QVERIFY_ERROR(result, path + u": cannot be written: File too large"_s);
+        QCOMPARE(*readFile(path), QByteArray("old"));
+        QCOMPARE(QDir(folder.path()).entryList(QDir::AllEntries | QDir::NoDotAndDotDot),
+                 QStringList(u"a"_s));
     }
 
     void existing_file_keeps_its_mode_unless_written_as_private()

@@ -31,7 +31,8 @@ bool createsInsecureFile(const QByteArray &line)
         u"\\b(?:openat|open)\\(.*O_(?:CREAT|TMPFILE)[^,]*, 0([0-7]+)|\\bcreat\\(.*, 0([0-7]+)"_s);
     const QRegularExpressionMatch match = fileCreationPattern.match(QString::fromLatin1(line));
     const QString mode = match.captured(1) + match.captured(2);
-    return match.hasMatch() && (mode.toUInt(nullptr, 8) & 077U) != 0;
+    // QSaveFile writes to a file without a name, which nobody else can open.
+    return match.hasMatch() && !line.contains("O_TMPFILE") && (mode.toUInt(nullptr, 8) & 077U) != 0;
 }
 
 /// Returns whether the traced execve() call starts das-setup or das-setup-services.

@@ -1,13 +1,13 @@
 #include "base/support/fileio.h"
 
-#include "base/support/log.h"
+#include "base/support/logging.h"
 #include "base/support/text.h"
 
 #include <QFile>
 #include <QFileInfo>
-#include <QTemporaryFile>
+#include <QSaveFile>
+#include <QTemporaryDir>
 
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cerrno>
@@ -15,8 +15,6 @@
 #include <cstring>
 
 namespace das {
-
-DAS_LOGGING_CATEGORY(lcSupport, "support")
 
 namespace {
 
@@ -61,32 +59,46 @@ Result<> appendToSpecialFile(const QString &path, const QByteArray &bytes)
     return {};
 }
 
+/// Saves `bytes` as `path`. If this process is root, the file gets the owner of `replaced`.
+Result<> saveFile(const QString &path, const QByteArray &bytes,
+                  QFileDevice::Permissions permissions, const QFileInfo &replaced)
+{
+    QSaveFile file(path);
+    if (!file.open(QIODevice::WriteOnly))
+        return fail(Text::tr("cannot be written: %1").arg(file.errorString()), replaced.filePath());
+    // In Qt 6.4, a partial write has no error text, and commit() ignores a failed flush.
+    if (!file.setPermissions(permissions) ||
+        (replaced.exists() && ::geteuid() == 0 &&
+         ::fchown(file.handle(), replaced.ownerId(), replaced.groupId()) != 0) ||
+        file.write(bytes) != bytes.size() || !file.flush())
+        return writeError(replaced.filePath());
+    if (!file.commit())
+        return fail(Text::tr("cannot be written: %1").arg(file.errorString()), replaced.filePath());
+    return {};
+}
+
 Result<> replaceFile(const QString &path, const QByteArray &bytes,
                      QFileDevice::Permissions permissions)
 {
     const QString target = resolveSymlinks(path);
-    struct stat existingFileStatus{};
-    const bool exists = ::stat(QFile::encodeName(target).constData(), &existingFileStatus) == 0;
-    if (isDevOrProcPath(target) || (exists && !S_ISREG(existingFileStatus.st_mode)))
+    const QFileInfo replaced(path);
+    if (isDevOrProcPath(target) || (replaced.exists() && !replaced.isFile()))
         return appendToSpecialFile(target, bytes);
-    // QTemporaryFile creates the file with mode 0600, so other users cannot read the content before
-    // the final permissions are set.
-    QTemporaryFile file(target + u".XXXXXX"_s);
-    const bool keepsExistingPermissions = exists && permissions != kPrivateFileMode;
-    if (!file.open() || file.write(bytes) != bytes.size() ||
-        !file.setPermissions(keepsExistingPermissions ? QFileInfo(target).permissions()
-                                                      : permissions) ||
-        !file.flush())
-        return fail(Text::tr("cannot be written: %1").arg(file.errorString()), path);
-    if (exists && ::geteuid() == 0 &&
-        ::fchown(file.handle(), existingFileStatus.st_uid, existingFileStatus.st_gid) != 0)
-        return writeError(path);
-    file.close();
-    if (std::rename(QFile::encodeName(file.fileName()).constData(),
-                    QFile::encodeName(target).constData()) != 0)
-        return writeError(path);
-    file.setAutoRemove(false);
-    return {};
+    if (permissions != kPrivateFileMode)
+        return saveFile(target, bytes, replaced.exists() ? replaced.permissions() : permissions,
+                        replaced);
+    // QSaveFile creates its file with the usual permissions, and whoever opened it then could read
+    // it later. A private file is therefore saved in a private folder first.
+    const QTemporaryDir folder(target + u".XXXXXX"_s);
+    if (!folder.isValid())
+        return fail(Text::tr("cannot be written: %1").arg(folder.errorString()), path);
+    const QString saved = folder.filePath(u"new"_s);
+    return saveFile(saved, bytes, permissions, replaced).and_then([&]() -> Result<> {
+        if (std::rename(QFile::encodeName(saved).constData(),
+                        QFile::encodeName(target).constData()) != 0)
+            return writeError(path);
+        return {};
+    });
 }
 
 } // namespace

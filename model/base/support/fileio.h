@@ -23,7 +23,7 @@ Result<QByteArray> readFile(const QString &path);
 /// block.
 Result<QByteArray> readRegularFile(const QString &path);
 
-/// Atomically replaces the file at `path` by writing a temporary file and renaming it. Symbolic
+/// Atomically replaces the file at `path` with one that has been flushed to the disk. Symbolic
 /// links are followed, and devices and pipes are written directly. Fails on an I/O error.
 ///
 /// A new file gets `permissions`. An existing file keeps its permissions, except that
