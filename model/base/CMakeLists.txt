@@ -6,6 +6,7 @@ das_add_model_library(support
     oneline.cpp
     posixfile.cpp
     process.cpp
+    processcalls.cpp
     result.cpp
     sha256.cpp
     shellquote.cpp

@@ -11,9 +11,6 @@
 #include <QStandardPaths>
 #include <QTcpSocket>
 
-#include <sys/prctl.h>
-#include <unistd.h>
-
 #include <csignal>
 
 namespace das {
@@ -23,19 +20,6 @@ namespace {
 constexpr int kServerPollMs = 50;
 constexpr int kServerStartTimeoutMs = 120'000;
 constexpr int kServerStopTimeoutMs = 30'000;
-
-/// Makes the kernel send SIGTERM to `process` when the calling thread ends. Also gives `process`
-/// its own session, so that Ctrl-C does not reach it. DAS Setup can then stop its servers in the
-/// right order.
-void tieProcessToCurrentThread(QProcess &process)
-{
-    process.setChildProcessModifier([parent = ::getpid()] {
-        ::setsid();
-        ::prctl(PR_SET_PDEATHSIG, SIGTERM);
-        if (::getppid() != parent) // The parent process ended before prctl() took effect.
-            ::_exit(1);
-    });
-}
 
 QString lastOutputLines(const QByteArray &output)
 {
@@ -63,32 +47,25 @@ QString findProgram(const QString &name)
                : found;
 }
 
-Result<ProgramOutcome> runLocalProgram(const QString &program, const QStringList &arguments,
-                                       const CancelCheck &isCancelled)
+Result<ProcessCallResult> runLocalProgram(const QString &program, const QStringList &arguments,
+                                          const CancelCheck &isCancelled)
 {
-    QProcess process;
-    tieProcessToCurrentThread(process);
-    process.setProcessChannelMode(QProcess::MergedChannels);
-    process.setStandardInputFile(QProcess::nullDevice());
-    startLoggedProcess(lcSandbox(), process, findProgram(program), arguments);
-    if (!process.waitForStarted(-1))
-        return fail(process.errorString(), program);
-    while (!process.waitForFinished(kServerPollMs) && process.state() != QProcess::NotRunning) {
-        // On cancellation, kill the whole process group, because the program may be a shell script
-        // that has started child processes.
-        if (isCancelled && isCancelled())
-            ::kill(-pid_t(process.processId()), SIGKILL);
-    }
-    return ProgramOutcome{process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0,
-                          process.readAll()};
+    const ProcessCallResult result = runProcessCall({.program = findProgram(program),
+                                                     .arguments = arguments,
+                                                     .mergesErrors = true,
+                                                     .isDisposable = true},
+                                                    isCancelled);
+    if (result.reason == ProcessCallResult::Reason::NotStarted)
+        return fail(QString::fromUtf8(result.errors), program);
+    return result;
 }
 
 Result<> runToCompletion(const QString &program, const QStringList &arguments,
                          const CancelCheck &isCancelled)
 {
     return runLocalProgram(program, arguments, isCancelled)
-        .and_then([&program](const ProgramOutcome &outcome) -> Result<> {
-            if (outcome.hasSucceeded)
+        .and_then([&program](const ProcessCallResult &outcome) -> Result<> {
+            if (outcome.hasSucceeded())
                 return {};
             return fail(
                 Text::tr("%1 has failed: %2").arg(program, lastOutputLines(outcome.output)));

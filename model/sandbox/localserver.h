@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/support/processcalls.h"
 #include "base/support/progresscallbacks.h"
 #include "base/support/result.h"
 
@@ -11,15 +12,10 @@ namespace das {
 /// the sbin folders and /usr/libexec, where Red Hat installs the MariaDB server.
 QString findProgram(const QString &name);
 
-struct ProgramOutcome {
-    bool hasSucceeded = false; ///< True if the program has exited with the code 0.
-    QByteArray output;         ///< The standard output and the standard error, merged.
-};
-
-/// Runs a program and waits for it to end. A cancellation kills it. Fails only if the program
-/// cannot be started.
-Result<ProgramOutcome> runLocalProgram(const QString &program, const QStringList &arguments,
-                                       const CancelCheck &isCancelled);
+/// Runs a program and waits for it to end. Its output includes its errors. A cancellation kills it.
+/// Fails only if the program cannot be started.
+Result<ProcessCallResult> runLocalProgram(const QString &program, const QStringList &arguments,
+                                          const CancelCheck &isCancelled);
 
 /// Runs a program and waits for it to end. Fails if the program cannot be started, exits with an
 /// error or is cancelled. If the program ran, the error contains the last lines of its output.

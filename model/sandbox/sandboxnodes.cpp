@@ -67,8 +67,8 @@ Result<> SandboxNodes::startWatchdog(const DeploymentInput &input, const QString
 Result<> SandboxNodes::start(const NodePlan &node, const CancelCheck &isCancelled) const
 {
     return runLocalProgram(u"sh"_s, {nodeScriptPath(node), u"start"_s, node.home}, isCancelled)
-        .and_then([](const ProgramOutcome &outcome) -> Result<> {
-            if (outcome.hasSucceeded)
+        .and_then([](const ProcessCallResult &outcome) -> Result<> {
+            if (outcome.hasSucceeded())
                 return {};
             const QStringList reasons =
                 valuesForKey(parseKeyValueOutput(outcome.output), "error"_L1);

@@ -127,7 +127,6 @@ das_add_model_library(script
     folderscript.cpp
     nodeclient.cpp
     nodeinstallation.cpp
-    processcalls.cpp
     readscript.cpp
     scriptcall.cpp
 )

@@ -1,16 +1,14 @@
 #include "base/pack/jardownloads.h"
 
 #include "base/pack/drivers.h"
-#include "base/pack/logging.h"
 #include "base/plan/databaseservers.h"
 #include "base/plan/urloptions.h"
 #include "base/support/fileio.h"
-#include "base/support/process.h"
+#include "base/support/processcalls.h"
 #include "base/support/sha256.h"
 #include "base/support/text.h"
 
 #include <QDir>
-#include <QProcess>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 
@@ -71,26 +69,25 @@ Result<bool> runMaven(const QList<JarDownloadInfo> &jars, const QTemporaryDir &f
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(u"MAVEN_OPTS"_s,
                        u"-XX:TieredStopAtLevel=1 "_s + environment.value(u"MAVEN_OPTS"_s));
-    QProcess maven;
-    maven.setProcessEnvironment(environment);
-    maven.setWorkingDirectory(folder.path());
-    maven.setProcessChannelMode(QProcess::MergedChannels);
-    startLoggedProcess(lcPack(), maven, mavenExecutable, {u"-B"_s, u"dependency:copy"_s});
-    QByteArray output;
-    bool isCancelled = false;
-    waitForExitOrCancel(maven, [&] {
-        // Maven prints "Configured Artifact:" when it starts on a jar. All earlier jars have then
-        // been downloaded.
-        output += maven.readAll();
-        isCancelled =
-            !progress(int(std::max<qsizetype>(0, output.count("Configured Artifact:") - 1)));
-        return isCancelled;
-    });
-    if (maven.exitStatus() == QProcess::NormalExit && maven.exitCode() == 0)
+    // Maven prints "Configured Artifact:" when it starts on a jar. All earlier jars have then been
+    // downloaded.
+    int begunCount = 0;
+    const ProcessCall call{.program = mavenExecutable,
+                           .arguments = {u"-B"_s, u"dependency:copy"_s},
+                           .environment = environment,
+                           .mergesErrors = true,
+                           .isDisposable = true,
+                           .workingDirectory = folder.path(),
+                           .onOutputLine = [&begunCount](const QByteArray &line) {
+                               begunCount += line.contains("Configured Artifact:") ? 1 : 0;
+                           }};
+    const ProcessCallResult maven =
+        runProcessCall(call, [&] { return !progress(std::max(0, begunCount - 1)); });
+    if (maven.hasSucceeded())
         return true;
-    if (isCancelled)
+    if (maven.reason == ProcessCallResult::Reason::Cancelled)
         return fail(Text::tr("stopped; nothing was changed"));
-    if (output.append(maven.readAll()).contains("transfer failed"))
+    if (maven.output.contains("transfer failed"))
         return fail(Text::tr("Maven cannot reach its repository; check the network"));
     return false;
 }

@@ -1,11 +1,10 @@
 #include "base/pack/keytool.h"
 
 #include "base/pack/keystore.h"
-#include "base/pack/logging.h"
 #include "base/support/fileio.h"
+#include "base/support/processcalls.h"
 #include "base/support/text.h"
 
-#include <QProcess>
 #include <QRegularExpression>
 #include <QStandardPaths>
 #include <QTemporaryDir>
@@ -17,7 +16,7 @@ namespace {
 const QString kKeytoolPasswordVariable = u"DAS_SETUP_KEYTOOL_PASSWORD"_s;
 const QString kKeytoolInputFile = u"input"_s;
 const QString kKeytoolOutputFile = u"output"_s;
-constexpr int kKeytoolTimeoutMs = 120'000;
+constexpr std::chrono::seconds kKeytoolTimeout{120};
 
 struct KeytoolOutcome {
     bool hasSucceeded = false;
@@ -50,19 +49,19 @@ Result<KeytoolOutcome> runKeytool(const QStringList &arguments, const QString &p
     // keytool receives the password in an environment variable, which Java decodes with the
     // encoding of the locale. Select a UTF-8 locale, so that non-ASCII passwords arrive intact.
     environment.insert(u"LC_ALL"_s, u"C.UTF-8"_s);
-    QProcess keytool;
-    keytool.setProcessEnvironment(environment);
-    keytool.setWorkingDirectory(folder.path());
-    keytool.setProcessChannelMode(QProcess::MergedChannels);
-    keytool.setStandardInputFile(QProcess::nullDevice());
     // keytool ends before Java's optimizing compiler can pay off, so that compiler is turned off.
-    startLoggedProcess(lcPack(), keytool, *program,
-                       QStringList{u"-J-Duser.language=en"_s, u"-J-XX:TieredStopAtLevel=1"_s} +
-                           arguments);
-    if (!keytool.waitForFinished(kKeytoolTimeoutMs))
-        return fail(Text::tr("%1 did not finish: %2").arg(*program, keytool.errorString()));
-    return KeytoolOutcome{keytool.exitStatus() == QProcess::NormalExit && keytool.exitCode() == 0,
-                          QString::fromUtf8(keytool.readAll()).trimmed(),
+    const ProcessCallResult keytool = runProcessCall(
+        {.program = *program,
+         .arguments =
+             QStringList{u"-J-Duser.language=en"_s, u"-J-XX:TieredStopAtLevel=1"_s} + arguments,
+         .timeout = kKeytoolTimeout,
+         .environment = environment,
+         .mergesErrors = true,
+         .isDisposable = true,
+         .workingDirectory = folder.path()});
+    if (keytool.reason != ProcessCallResult::Reason::Exited)
+        return fail(Text::tr("%1 did not finish: %2").arg(*program, keytool.failureText()));
+    return KeytoolOutcome{keytool.hasSucceeded(), QString::fromUtf8(keytool.output).trimmed(),
                           readFile(folder.filePath(kKeytoolOutputFile)).value_or(QByteArray())};
 }
 

@@ -2,7 +2,6 @@
 
 #include <QFile>
 #include <QFileInfo>
-#include <QProcess>
 
 #include <algorithm>
 
@@ -33,15 +32,6 @@ qint64 readServerPid(const QString &pidFile)
                            .canonicalFilePath() == home;
         });
     return runsFromInstallationFolder ? processId : 0;
-}
-
-void waitForExitOrCancel(QProcess &process, const CancelCheck &isCancelled)
-{
-    constexpr int kPollIntervalMs = 100;
-    while (!process.waitForFinished(kPollIntervalMs) && process.state() != QProcess::NotRunning) {
-        if (isCancelled())
-            process.kill();
-    }
 }
 
 } // namespace das

@@ -3,8 +3,8 @@
 /// \file
 /// Wraps a HostCommand in the shell code that runs it on the host, and parses the reply.
 
+#include "base/support/processcalls.h"
 #include "operate/ssh/hostcommand.h"
-#include "setup/script/processcalls.h"
 
 namespace das {
 

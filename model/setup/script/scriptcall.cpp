@@ -75,7 +75,7 @@ QString describeAbortedCall(const ProcessCallResult &exit, const ProcessCall &ca
             .arg(call.program, QString::fromUtf8(exit.errors));
     case ProcessCallResult::Reason::TimedOut:
         return Text::tr("The host did not finish the command within %1 s")
-            .arg(call.timeout.count());
+            .arg(call.timeout.value_or(std::chrono::seconds()).count());
     case ProcessCallResult::Reason::TooMuchOutput:
         return Text::tr("The host sent more than %1, which is the limit for one answer")
             .arg(QLocale().formattedDataSize(kMaxFileSizeBytes, 0));

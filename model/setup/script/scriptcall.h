@@ -4,8 +4,8 @@
 /// Runs shell scripts on this computer, as the current user. NodeClient runs every command for a
 /// node's folder in this way.
 
+#include "base/support/processcalls.h"
 #include "setup/script/nodeinstallation.h"
-#include "setup/script/processcalls.h"
 
 namespace das {
 

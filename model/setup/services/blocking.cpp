@@ -1,10 +1,8 @@
 #include "setup/services/blocking.h"
 
 #include "base/support/text.h"
-#include "setup/services/logging.h"
 
 #include <QDir>
-#include <QProcess>
 
 #include <algorithm>
 #include <atomic>
@@ -19,32 +17,15 @@ QString helperProgramPath(const QString &fileName)
                            QStringLiteral(DAS_HELPER_FOLDER) + u'/' + fileName);
 }
 
-Result<> runHelperProgram(const ProbeRun &run, const ProgramInvocation &call,
-                          const std::function<void(const QByteArray &line)> &onOutputLine)
+Result<> runHelperProgram(const ProbeRun &run, ProcessCall call)
 {
-    QProcess process;
-    process.setProcessEnvironment(call.environment);
-    process.setWorkingDirectory(call.workingDirectory);
-    startLoggedProcess(lcServices(), process, call.program, call.arguments);
-    process.write(call.input);
-    const bool hasProcessExited = run.waitUntil([&](int timeoutMs) {
-        process.waitForReadyRead(timeoutMs);
-        while (process.canReadLine())
-            onOutputLine(process.readLine().trimmed());
-        return process.state() == QProcess::NotRunning;
-    });
-    if (!hasProcessExited) {
-        process.kill();
-        process.waitForFinished();
+    call.keepsInputOpen = call.isDisposable = true;
+    const ProcessCallResult result =
+        runProcessCall(call, [&run] { return run.remainingMs() == 0; });
+    if (result.hasSucceeded() || result.reason == ProcessCallResult::Reason::Cancelled)
         return {};
-    }
-    if (process.error() != QProcess::FailedToStart &&
-        process.exitStatus() == QProcess::NormalExit && process.exitCode() == 0)
-        return {};
-    const QString errorOutput = QString::fromUtf8(process.readAllStandardError());
-    return fail(Text::tr("%1 was interrupted: %2")
-                    .arg(call.program, run.redacted(errorOutput.isEmpty() ? process.errorString()
-                                                                          : errorOutput)));
+    return fail(
+        Text::tr("%1 was interrupted: %2").arg(call.program, run.redacted(result.failureText())));
 }
 
 void runInParallel(qsizetype count, const std::function<void(qsizetype)> &function,

@@ -3,10 +3,10 @@
 /// \file
 /// Utilities that run external programs and blocking library calls with a timeout or in parallel.
 
+#include "base/support/processcalls.h"
 #include "base/support/result.h"
 #include "setup/services/probe.h"
 
-#include <QProcessEnvironment>
 #include <QSemaphore>
 #include <QtGlobal>
 
@@ -19,22 +19,12 @@ namespace das {
 /// /usr/libexec/das-setup/das-sql. Does not check that the file exists.
 QString helperProgramPath(const QString &fileName);
 
-/// A helper program to run, with its arguments, standard input and environment.
-struct ProgramInvocation {
-    QString program;
-    QStringList arguments;
-    QByteArray input;
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
-    QString workingDirectory = {};
-};
-
-/// Runs a program and passes each line of its standard output to `onOutputLine`.
+/// Runs a helper program within the time of `run`.
 ///
 /// Fails if the program cannot be started, crashes or exits with an error. A timeout or
 /// cancellation kills the program, but does not count as a failure. Standard input stays open
 /// while the program runs.
-Result<> runHelperProgram(const ProbeRun &run, const ProgramInvocation &call,
-                          const std::function<void(const QByteArray &line)> &onOutputLine);
+Result<> runHelperProgram(const ProbeRun &run, ProcessCall call);
 
 /// Calls `function` for each index from 0 to `count` - 1 in parallel threads, and returns when all
 /// calls have finished. The default of `maxThreads` is high, because each call to an unresponsive

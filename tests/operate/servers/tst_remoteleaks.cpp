@@ -99,7 +99,7 @@ class TestRemoteLeaks : public QObject {
             test::runTraced(QStringLiteral(DAS_SETUP_PROGRAM),
                             arguments + QStringList{u"--verbose"_s}, environment, m_desk.path());
         m_output = run.out + run.err;
-        QVERIFY(run.err.contains("das.script: "));
+        QVERIFY(run.err.contains("das.support: "));
         QVERIFY2(run.exitCode == ExitDone || run.exitCode == ExitIssuesFound, m_output.constData());
         QVERIFY2(!test::containsPassword(m_output, m_secrets), m_output.constData());
         for (const QByteArray &call : run.execCalls)

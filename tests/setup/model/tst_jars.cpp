@@ -194,7 +194,7 @@ private slots:
                  u"The program mvn (Maven) is not installed on this computer"_s);
         QVERIFY_OK(writeFakeMaven("printf abd >a-1.jar"));
         QCOMPARE(downloadPathOrError(), u"The download has a wrong checksum"_s);
-        QVERIFY_OK(writeFakeMaven("read -r never"));
+        QVERIFY_OK(writeFakeMaven("exec /bin/sleep 60"));
         QCOMPARE(downloadPathOrError(true), u"stopped; nothing was changed"_s);
         QVERIFY_OK(writeFakeMaven("exit 1"));
         QVERIFY(downloadPathOrError().startsWith("Maven failed"_L1));
@@ -228,10 +228,11 @@ private slots:
     {
         const auto restorePath = qScopeGuard([path = qgetenv("PATH")] { qputenv("PATH", path); });
         qputenv("PATH", m_folder->path().toLocal8Bit());
-        QVERIFY_OK(writeFile(
-            m_folder->filePath(u"mvn"_s),
-            "#!/bin/sh\nprintf 'Configured Artifact: a\\nConfigured Artifact: b'; read -r never",
-            kPublicFileMode | QFile::ExeOwner));
+        QVERIFY_OK(
+            writeFile(m_folder->filePath(u"mvn"_s),
+                      "#!/bin/sh\nprintf 'Configured Artifact: a\\nConfigured Artifact: b\\n'; "
+                      "exec /bin/sleep 60",
+                      kPublicFileMode | QFile::ExeOwner));
         int lastReportedJarCount = 0;
         downloadJars({kTrileadSshJar, kSvnKitMavenJars[0], kSvnKitMavenJars[1]},
                      [&lastReportedJarCount](int count) {

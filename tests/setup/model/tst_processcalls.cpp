@@ -1,4 +1,4 @@
-#include "setup/script/processcalls.h"
+#include "base/support/processcalls.h"
 #include "setup/script/scriptcall.h"
 #include "support/testmain.h"
 
@@ -12,6 +12,22 @@ class TestProcessCalls : public QObject {
     Q_OBJECT
 
 private slots:
+    void lines_arrive_while_the_program_runs_and_can_cancel_it()
+    {
+        QByteArrayList lines;
+        const ProcessCall call{
+            .program = u"sh"_s,
+            .arguments = {u"-c"_s, u"pwd; echo two >&2; printf half; cat"_s},
+            .keepsInputOpen = true,
+            .mergesErrors = true,
+            .isDisposable = true,
+            .workingDirectory = u"/"_s,
+            .onOutputLine = [&lines](const QByteArray &line) { lines.append(line); }};
+        QCOMPARE(runProcessCall(call, [&lines] { return lines.size() == 2; }).reason,
+                 ProcessCallResult::Reason::Cancelled);
+        QCOMPARE(lines, QByteArrayList({"/", "two"}));
+    }
+
     void program_has_its_own_session_and_the_given_environment()
     {
         ProcessCall call{

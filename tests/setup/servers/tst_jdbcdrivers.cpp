@@ -250,10 +250,11 @@ private slots:
         QByteArray output;
         QVERIFY_OK(runHelperProgram(
             ProbeRun({}, 60s, {}),
-            {u"sh"_s,
-             {u"-c"_s, script, u"sh"_s, library, m_home->path(), QString::number(input.size())},
-             input},
-            [&output](const QByteArray &line) { output += line + '\n'; }));
+            {.program = u"sh"_s,
+             .arguments = {u"-c"_s, script, u"sh"_s, library, m_home->path(),
+                           QString::number(input.size())},
+             .input = {{InputStream::fromBytes(input)}},
+             .onOutputLine = [&output](const QByteArray &line) { output += line + '\n'; }}));
         QTEST(nodeSignInResult(server(), output).status, "status");
     }
 

@@ -125,7 +125,8 @@ Result<QList<JdbcReply>> runJdbcHelper(const ProbeRun &run, const ProbeInput &se
     const QString truststore = folder.filePath(u"truststore"_s);
     const QFileInfo helper(jdbcHelperPath());
     const DatabaseConnection &connection = server.plan.connection();
-    const ProgramInvocation java{
+    QByteArray output;
+    const ProcessCall java{
         .program = findJavaExecutable(),
         // The start scripts of WSO2 restrict the real servers to IPv4 too.
         .arguments = {u"-Djava.net.preferIPv4Stack=true"_s, u"-Xshare:auto"_s,
@@ -133,16 +134,13 @@ Result<QList<JdbcReply>> runJdbcHelper(const ProbeRun &run, const ProbeInput &se
                       QFileInfo(connection.driverJar).absoluteFilePath() + QDir::listSeparator() +
                           helper.absolutePath(),
                       helper.baseName(), keystore, truststore},
-        .input =
-            jdbcHelperInput(connection, stores.keystorePassword, options.tlsQuery, datasources),
-        .workingDirectory = folder.path()};
-    QByteArray output;
+        .input = {{InputStream::fromBytes(
+            jdbcHelperInput(connection, stores.keystorePassword, options.tlsQuery, datasources))}},
+        .workingDirectory = folder.path(),
+        .onOutputLine = [&output](const QByteArray &line) { output += line.trimmed() + '\n'; }};
     return writeFile(keystore, stores.keystore, kPrivateFileMode)
         .and_then([&] { return writeFile(truststore, stores.truststore, kPrivateFileMode); })
-        .and_then([&] {
-            return runHelperProgram(run, java,
-                                    [&output](const QByteArray &line) { output += line + '\n'; });
-        })
+        .and_then([&] { return runHelperProgram(run, java); })
         .transform([&output] { return parseJdbcReplies(output); });
 }
 

@@ -68,16 +68,14 @@ Result<SqlReply> runSqlSessions(const ProbeRun &run, const SqlRequest &request)
 {
     SqlReply reply;
     reply.sessionResults.resize(request.sessions.size());
-    return runHelperProgram(run,
-                            {helperProgramPath(u"das-sql"_s),
-                             {},
-                             encodeSqlRequest(request),
-                             environmentWithoutUserSettings()},
-                            [&reply](const QByteArray &line) {
-                                mergeOutputLineIntoReply(QJsonDocument::fromJson(line).object(),
-                                                         reply);
-                            })
-        .transform([&reply] { return reply; });
+    const ProcessCall helper{.program = helperProgramPath(u"das-sql"_s),
+                             .input = {{InputStream::fromBytes(encodeSqlRequest(request))}},
+                             .environment = environmentWithoutUserSettings(),
+                             .onOutputLine = [&reply](const QByteArray &line) {
+                                 mergeOutputLineIntoReply(QJsonDocument::fromJson(line).object(),
+                                                          reply);
+                             }};
+    return runHelperProgram(run, helper).transform([&reply] { return reply; });
 }
 
 } // namespace das
