@@ -6,9 +6,9 @@
 #include "base/plan/secretsfile.h"
 #include "base/support/fileio.h"
 #include "base/support/text.h"
-#include "keyring/keptpasswords.h"
 #include "keyring/keyring.h"
 #include "keyring/keyringkeys.h"
+#include "keyring/passwordstore.h"
 #include "setup/change/planapplier.h"
 
 #include <QEventLoop>
@@ -58,35 +58,6 @@ bool isPasswordLoadedOnDemand(const QString &name)
     return name == kSshPasswordName || name == kAdminPasswordName || name == kKeystorePasswordName;
 }
 
-/// Looks up in the keyring each password in `names` that `secrets` lacks, and adds it to `secrets`.
-/// All requests are sent together, so that a locked keyring prompts the user only once.
-void readFromKeyring(const QStringList &names, const ClusterPlan &plan,
-                     const CommandContext &context, Secrets &secrets)
-{
-    QEventLoop loop;
-    int pendingKeyringReadCount = 0;
-    for (const QString &name : names) {
-        const QString key = generatedPasswordNames(plan).contains(name)
-                                ? generatedPasswordKey(context.planFile(), name)
-                                : keyringKey(plan, name);
-        if (secrets.contains(name) || key.isEmpty())
-            continue;
-        ++pendingKeyringReadCount;
-        context.streams.keyring->read(key, [&, name](const KeyringReply &reply) {
-            if (reply.kind == KeyringReply::Done)
-                secrets.insert(name, reply.password);
-            if (--pendingKeyringReadCount == 0)
-                loop.quit();
-        });
-    }
-    QTimer::singleShot(1s, &loop, [&context] {
-        if (context.isInteractive())
-            context.printMessage(Text::tr("Waiting for the keyring. You may have to unlock it."));
-    });
-    if (pendingKeyringReadCount > 0)
-        loop.exec();
-}
-
 /// Returns whether to prompt the user for an optional password. Returns false for the password of
 /// an Oracle schema, because a schema usually shares the password of its database connection.
 bool shouldPromptForPassword(const QString &name, const ClusterPlan &plan)
@@ -134,21 +105,49 @@ Result<Secrets> readPassedSecrets(const QString &secretsFile, const QStringList 
 }
 
 /// Returns `secrets` with the other passwords of `names` that this computer remembers, in the file
-/// beside the plan or in the keyring.
+/// beside the plan or in the keyring. All requests are sent together, so that a locked keyring
+/// prompts the user only once.
 Result<Secrets> withRememberedSecrets(Secrets secrets, const QStringList &names,
                                       const ClusterPlan &plan, const CommandContext &context)
 {
+    Keyring *const keyring = context.streams.keyring;
+    std::optional<Error> error;
+    QEventLoop loop;
+    int pendingCount = 0;
+    const auto receive = [&](const QString &name, bool isFound, const QString &password) {
+        if (isFound)
+            secrets.insert(name, password);
+        if (--pendingCount == 0)
+            loop.quit();
+    };
     for (const QString &name : names) {
-        if (secrets.contains(name) || !generatedPasswordNames(plan).contains(name))
+        if (secrets.contains(name))
             continue;
-        Result<Secrets> savedSecrets = readSecretsFileOfPlan(context.planFile());
-        if (!savedSecrets)
-            return savedSecrets;
-        if (savedSecrets->contains(name))
-            secrets.insert(name, savedSecrets->value(name));
+        if (generatedPasswordNames(plan).contains(name)) {
+            ++pendingCount;
+            PasswordStore(context.planFile(), keyring)
+                .find(name, [&, name](const Result<SavedPassword> &saved) {
+                    if (!saved)
+                        error = saved.error();
+                    receive(name, saved && saved->exists(),
+                            saved.value_or(SavedPassword()).password);
+                });
+        } else if (const QString key = keyringKey(plan, name);
+                   keyring != nullptr && !key.isEmpty()) {
+            ++pendingCount;
+            keyring->read(key, [&, name](const KeyringReply &reply) {
+                receive(name, reply.kind == KeyringReply::Done, reply.password);
+            });
+        }
     }
-    if (context.streams.keyring != nullptr)
-        readFromKeyring(names, plan, context, secrets);
+    QTimer::singleShot(1s, &loop, [&context] {
+        if (context.isInteractive())
+            context.printMessage(Text::tr("Waiting for the keyring. You may have to unlock it."));
+    });
+    if (pendingCount > 0)
+        loop.exec();
+    if (error)
+        return std::unexpected(*error);
     return secrets;
 }
 
@@ -209,22 +208,23 @@ bool mayOpenKeystore(const ClusterPlan &plan, const QString &password)
 Result<QString> replaceSavedPassword(const QString &name, const QString &password,
                                      const CommandContext &context)
 {
-    const QString planFile = context.planFile();
-    if (context.streams.keyring != nullptr &&
-        !readSecretsFileOfPlan(planFile).value_or(Secrets()).contains(name)) {
-        QEventLoop loop;
-        writeKeepingPrevious(*context.streams.keyring, generatedPasswordKey(planFile, name),
-                             password,
-                             [&loop](const KeyringReply &reply) { loop.exit(reply.kind); });
-        if (loop.exec() == KeyringReply::Done)
+    std::optional<Result<SavedPassword>> saved;
+    QEventLoop loop;
+    PasswordStore(context.planFile(), context.streams.keyring)
+        .save(name, password, [&](const Result<SavedPassword> &result) {
+            saved = result;
+            loop.quit();
+        });
+    while (!saved)
+        loop.exec();
+    return saved->transform([&](const SavedPassword &result) {
+        if (result.place == SavedPassword::Place::Keyring)
             return Text::tr("The %1 that you have passed is now the one that is saved in the "
                             "keyring. The previous one is kept there with its date.")
                 .arg(name);
-    }
-    return saveSecretForPlan(planFile, name, password).transform([&] {
         return Text::tr("The %1 that you have passed is now the one that is saved in %2. The "
                         "previous one is kept with its date.")
-            .arg(name, secretsFilePathForPlan(planFile));
+            .arg(name, secretsFilePathForPlan(context.planFile()));
     });
 }
 

@@ -5,8 +5,6 @@
 #include "frame/session/deploymentstate.h"
 #include "frame/session/homepath.h"
 #include "frame/session/plansession.h"
-#include "keyring/keptpasswords.h"
-#include "keyring/keyringkeys.h"
 #include "setup/change/adminpassword.h"
 
 #include <QPointer>
@@ -33,10 +31,11 @@ bool isWrongKeystorePassword(const PlanSession &session, const QString &name,
 /// GeneratedPasswords::storageLocationMessage() tells the user if saving has failed.
 void ignoreResultOfSaving(const Result<> & /*result*/) {}
 
-QString savedPasswordMessage(const QString &name, bool isInKeyring, const QString &planFile)
+QString savedPasswordMessage(const QString &name, const SavedPassword &saved,
+                             const QString &planFile)
 {
     const bool isAdministrator = name == kAdminPasswordName;
-    if (isInKeyring)
+    if (saved.place == SavedPassword::Place::Keyring)
         return isAdministrator
                    ? GeneratedPasswords::tr("The administrator password is saved in the keyring.")
                    : GeneratedPasswords::tr("The keystore password is saved in the keyring.");
@@ -138,11 +137,11 @@ void GeneratedPasswords::adoptSecretsFile()
     for (const QString &name : QStringList(m_requiredPasswordNames)) {
         const QString password = inFile->value(name);
         const SavedPassword known = m_savedPasswords.value(name);
-        if (password.isEmpty() && !known.isInKeyring)
+        if (password.isEmpty() && known.place != SavedPassword::Place::Keyring)
             m_savedPasswords.remove(name); // The file has lost it, so it must be saved again.
         if (password.isEmpty() || password == known.password)
             continue;
-        m_savedPasswords.insert(name, {password, false});
+        m_savedPasswords.insert(name, {password, SavedPassword::Place::File});
         const QString own = m_session.secrets().value(name, password);
         if (own != password && (isWrongKeystorePassword(m_session, name, password) ||
                                 !keepReplacedSecretForPlan(m_planFile, name, own)))
@@ -161,28 +160,17 @@ void GeneratedPasswords::saveChangedPasswords(const std::function<void(const Res
     if (m_planFile.isEmpty())
         return onDone(fail(tr("Save the plan first. Its passwords are saved when the plan is.")));
     const QString &name = names.first();
-    const QString password = m_session.secrets().value(name);
-    const auto finish = [this, name, password, onDone](const KeyringReply &reply) {
-        const bool isInKeyring = reply.kind == KeyringReply::Done;
-        const Result<> result =
-            isInKeyring ? Result<>() : saveSecretForPlan(m_planFile, name, password);
-        if (result)
-            m_savedPasswords.insert(name, {password, isInKeyring});
-        m_errorText = result ? QString() : result.error().text();
+    const auto finish = [this, name, onDone](const Result<SavedPassword> &saved) {
+        if (saved)
+            m_savedPasswords.insert(name, *saved);
+        m_errorText = saved ? QString() : saved.error().text();
         emit changed();
-        if (result)
+        if (saved)
             saveChangedPasswords(onDone);
         else
-            onDone(result);
+            onDone(std::unexpected(saved.error()));
     };
-    // Use the secrets file if there is no keyring. Also use it if it already has an entry for this
-    // password: loading prefers the file, so an old entry there would hide a new one in the
-    // keyring.
-    if (m_keyring == nullptr ||
-        readSecretsFileOfPlan(m_planFile).value_or(Secrets()).contains(name))
-        return finish({});
-    writeKeepingPrevious(*m_keyring, generatedPasswordKey(m_planFile, name), password,
-                         ignoreReplyIfPlanChanges(finish));
+    store().save(name, m_session.secrets().value(name), ignoreReplyIfPlanChanges(finish));
 }
 
 QString GeneratedPasswords::storageLocationMessage(const QString &name) const
@@ -191,7 +179,7 @@ QString GeneratedPasswords::storageLocationMessage(const QString &name) const
     if (hasPassword && isWrongKeystorePassword(m_session, name, m_session.secrets().value(name)))
         return tr("This password does not open the keystore, so it is not saved.");
     if (hasPassword && !unsavedPasswordNames().contains(name))
-        return savedPasswordMessage(name, m_savedPasswords.value(name).isInKeyring, m_planFile);
+        return savedPasswordMessage(name, m_savedPasswords.value(name), m_planFile);
     if (!m_errorText.isEmpty())
         return m_errorText;
     if (hasPassword)
@@ -246,24 +234,18 @@ void GeneratedPasswords::savePasswordsIfPlanIsSaved()
 
 void GeneratedPasswords::load(const QString &name, bool generatesIfAbsent)
 {
-    const Result<Secrets> fileSecrets = readSecretsFileOfPlan(m_planFile);
-    if (!fileSecrets) {
-        m_errorText = fileSecrets.error().text();
-        emit changed();
-        return;
-    }
-    if (fileSecrets->contains(name))
-        return applySavedPassword(name, {fileSecrets->value(name), false});
-    const auto finish = [this, name, generatesIfAbsent](const KeyringReply &reply) {
-        if (reply.kind == KeyringReply::Done)
-            applySavedPassword(name, {reply.password, true});
-        else if (generatesIfAbsent && reply.kind != KeyringReply::Denied &&
-                 m_requiredPasswordNames.contains(name) && !m_session.secrets().contains(name))
+    const auto finish = [this, name, generatesIfAbsent](const Result<SavedPassword> &saved) {
+        if (!saved) {
+            m_errorText = saved.error().text();
+            emit changed();
+        } else if (saved->exists()) {
+            applySavedPassword(name, *saved);
+        } else if (generatesIfAbsent && saved->place == SavedPassword::Place::Nowhere &&
+                   m_requiredPasswordNames.contains(name) && !m_session.secrets().contains(name)) {
             generate(name);
+        }
     };
-    if (m_keyring == nullptr || m_planFile.isEmpty())
-        return finish({});
-    m_keyring->read(generatedPasswordKey(m_planFile, name), ignoreReplyIfPlanChanges(finish));
+    store().find(name, ignoreReplyIfPlanChanges(finish));
 }
 
 void GeneratedPasswords::watchSecretsFile()
@@ -304,11 +286,11 @@ QStringList GeneratedPasswords::unsavedPasswordNames() const
     return names;
 }
 
-Keyring::ReplyCallback
-GeneratedPasswords::ignoreReplyIfPlanChanges(const Keyring::ReplyCallback &onReply)
+PasswordStore::Callback
+GeneratedPasswords::ignoreReplyIfPlanChanges(const PasswordStore::Callback &onReply)
 {
     return [self = QPointer(this), planId = m_planId, planFile = m_planFile,
-            onReply](const KeyringReply &reply) {
+            onReply](const Result<SavedPassword> &reply) {
         if (!self.isNull() && self->m_planId == planId && self->m_planFile == planFile)
             onReply(reply);
     };

@@ -3,7 +3,7 @@
 #include "base/plan/secrets.h"
 #include "base/support/result.h"
 #include "frame/session/filewatcher.h"
-#include "keyring/keyring.h"
+#include "keyring/passwordstore.h"
 
 #include <QObject>
 #include <QSet>
@@ -63,11 +63,6 @@ signals:
     void changed();
 
 private:
-    struct SavedPassword {
-        QString password;
-        bool isInKeyring = false;
-    };
-
     void loadRequiredPasswords();
     void savePasswordsIfPlanIsSaved();
     void saveChangedPasswords(const std::function<void(const Result<> &)> &onDone);
@@ -76,9 +71,9 @@ private:
     void reloadSecretsFile();
     void applySavedPassword(const QString &name, const SavedPassword &saved);
     QStringList unsavedPasswordNames() const;
-    /// Wraps `onReply` so that a late keyring reply is dropped if another plan file has been
-    /// opened.
-    Keyring::ReplyCallback ignoreReplyIfPlanChanges(const Keyring::ReplyCallback &onReply);
+    PasswordStore store() const { return {m_planFile, m_keyring}; }
+    /// Wraps `onReply` so that a late reply is dropped if another plan file has been opened.
+    PasswordStore::Callback ignoreReplyIfPlanChanges(const PasswordStore::Callback &onReply);
 
     PlanSession &m_session;
     Keyring *m_keyring = nullptr;
