@@ -385,8 +385,8 @@ void printPackWarnings(const DeploymentInput &input, const PackInspectionResults
 {
     QList<Issue> issues = validate(input.plan, input.profile, packs);
     issues.removeIf([](const Issue &issue) {
-        return !isPackContentRule(issue.id) || issue.severity != Severity::Warning ||
-               reportsMissingJar(issue);
+        return !issue.has(IssueFlag::AboutFiles) || issue.severity != Severity::Warning ||
+               issue.has(IssueFlag::MissingJar);
     });
     context.printMessageRows(issueRows(issues));
 }

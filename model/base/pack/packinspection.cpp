@@ -287,9 +287,11 @@ std::optional<PackInspectionResult> inspectPackAtPath(const QString &path, const
     const Result<std::unique_ptr<PackSource>> pack = openPack(path);
     if (!pack) {
         inspection.problem = pack.error().text();
+        inspection.isUnreadable = true;
     } else if (const Result<RecognisedPack> recognisedPack = recognisePack(**pack, product);
                !recognisedPack) {
         inspection.problem = recognisedPack.error().text();
+        inspection.isUnreadable = true;
     } else if (recognisedPack->profile == nullptr) {
         inspection.problem = recognisedPack->errorMessage;
     } else {

@@ -47,6 +47,7 @@ struct PackInspectionResult {
     QString path;
     /// Explains why `path` is not a pack of a supported product. Empty if it is one.
     QString problem;
+    bool isUnreadable = false; ///< True if `problem` is an error in opening or reading `path`.
     /// The ID of the matching product profile.
     QString productId;
     /// The paths of the configuration files that a deployment must edit but that do not exist.

@@ -5,6 +5,7 @@
 /// folders and the log analysis create issues; the wizard and the command line display them.
 #include "base/support/literals.h"
 
+#include <QFlags>
 #include <QString>
 
 #include <functional>
@@ -36,6 +37,41 @@ struct Fix {
     std::function<void(ClusterPlan &)> apply = {};
 };
 
+/// Something that is done with a plan, and that an error in it can block.
+enum class PlanUse : quint8 {
+    Bundles = 1 << 0,
+    Folders = 1 << 1,
+    Hosts = 1 << 2, ///< A deployment over SSH, with its dry run and its check of the hosts.
+    /// A command that reaches the nodes without deploying the plan, such as stop, undo or diff.
+    Operation = 1 << 3,
+};
+Q_DECLARE_FLAGS(PlanUses, PlanUse)
+Q_DECLARE_OPERATORS_FOR_FLAGS(PlanUses)
+
+/// A fact about the issues of a validation rule. Code decides by these, and not by an ID.
+enum class IssueFlag : quint16 {
+    AboutFiles = 1 << 0, ///< The rule judges the files of a product pack or an installation folder.
+    UnreadableFile = 1 << 1, ///< The cause is a file that cannot be read or edited.
+    MissingJar = 1 << 2,     ///< The nodes would lack a JDBC driver or an SVN client library.
+    UnreadableJar = 1 << 3,
+    MissingKeystore = 1 << 4,
+    PendingKeystore =
+        1 << 5, ///< The key pair is still to be created, which the window does by itself.
+    PublishedKey = 1 << 6, ///< A key pair of the cluster's own ends the issue.
+    OtherProduct = 1 << 7, ///< The pack or folder does not contain the product of the plan.
+    OnlyForStartedServers = 1 << 8, ///< The issue does not concern sample nodes, which never start.
+    ExplainsOthers =
+        1 << 9, ///< Other issues about the same value follow from this one, and are dropped.
+    FollowsFromChoice = 1 << 10, ///< The window states the issue beside the field of that choice.
+    UnequalFolders = 1 << 11,    ///< The analyzers have different installation folders.
+    SharedHost = 1 << 12,        ///< Another address for the node would end the issue too.
+    UnlistedHost =
+        1 << 13, ///< The last part of Issue::where is a host that the nodes may not find.
+    LeftToImport = 1 << 14, ///< An import has its own check for this, or accepts it.
+};
+Q_DECLARE_FLAGS(IssueFlags, IssueFlag)
+Q_DECLARE_OPERATORS_FOR_FLAGS(IssueFlags)
+
 /// An error, warning or hint from a validation rule, an import or a log analysis. The message, the
 /// detail and the label of the fix are translated texts for users.
 struct Issue {
@@ -53,7 +89,11 @@ struct Issue {
     FileLocation place = {};
     /// The number of times that the issue occurred, for example in a log.
     int count = 1;
+    PlanUses blockedUses = {}; ///< Only an error of a validation rule blocks anything.
+    IssueFlags flags = {};
 
+    bool blocks(PlanUse use) const { return blockedUses.testFlag(use); }
+    bool has(IssueFlag flag) const { return flags.testFlag(flag); }
     /// Returns the message, the detail and the label of the fix as one paragraph.
     QString text() const;
 };

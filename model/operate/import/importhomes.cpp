@@ -109,17 +109,13 @@ void addValidationIssues(ImportState &state, const PackInspectionResults &folder
         // Spark needs the same installation path on all analyzers. However, the imported folders
         // may be local copies whose paths differ from those on the hosts. So drop the hint about
         // differing paths, and offer another remedy for a missing symbolic link.
-        if (issue.id == "spark.home.different"_L1 && mayBeCopies)
+        if (issue.has(IssueFlag::UnequalFolders) && mayBeCopies && issue.severity == Severity::Hint)
             continue;
-        if (issue.id == "spark.symbolic-link.missing"_L1 && mayBeCopies)
+        if (issue.has(IssueFlag::UnequalFolders) && mayBeCopies)
             issue.fix = {
                 Text::tr("If these are copies, enter the installation folders in the plan. "
                          "Otherwise use a symbolic link")};
-        // Skip the issue "pack.datasources", because the import has its own datasource checks. Skip
-        // "pack.purging", because an imported cluster is allowed to keep its events forever. The
-        // nodes that were not read are reported already.
-        if (issue.id != "pack.unseen"_L1 && issue.id != "pack.datasources"_L1 &&
-            issue.id != "pack.purging"_L1 &&
+        if (!issue.has(IssueFlag::LeftToImport) &&
             std::ranges::none_of(alreadyReportedIssues, isSameIssue))
             state.issues.append(issue);
     }
@@ -208,7 +204,7 @@ void reportPartialHomes(ImportState &state)
             paths.append(part->describe(path));
         }
         state.issues.removeIf([&](const Issue &issue) {
-            return issue.id == "pack.driver"_L1 || issue.id == "pack.svn-client"_L1 ||
+            return issue.flags.testFlags(IssueFlag::MissingJar | IssueFlag::AboutFiles) ||
                    (issue.severity == Severity::Hint && issue.id != "import.standalone"_L1 &&
                     paths.contains(issue.place.file));
         });

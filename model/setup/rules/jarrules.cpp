@@ -180,16 +180,20 @@ void checkDriverKnowsSslMode(const RuleInput &input, Issues &issues)
 }
 
 constexpr Rule kJarRules[] = {
-    {"jar.not-downloaded", Severity::Warning, checkDriverIsDownloaded, "databases, drivers"},
+    {"jar.not-downloaded", Severity::Warning, checkDriverIsDownloaded, "databases, drivers",
+     kBlocksNothing, IssueFlag::MissingJar},
     {"mysql.url-options.ssl-mode", Severity::Error, checkDriverKnowsSslMode,
-     "databases, server certificate"},
-    {"jar.unreadable", Severity::Warning, checkUnreadableJars, "databases, drivers"},
-    {"jar.several-drivers", Severity::Error, checkOneDriverForEachType, "databases, one driver"},
+     "databases, server certificate", kBlocksWriting},
+    {"jar.unreadable", Severity::Warning, checkUnreadableJars, "databases, drivers", kBlocksNothing,
+     IssueFlag::UnreadableJar},
+    {"jar.several-drivers", Severity::Error, checkOneDriverForEachType, "databases, one driver",
+     kBlocksWriting},
     {"pack.several-drivers", Severity::Warning, checkSeveralInstalledDrivers,
-     "databases, one driver", RuleSubject::Files},
-    {"mysql.driver-jar.not-a-driver", Severity::Error, checkJarIsMySqlDriver, "databases, drivers"},
+     "databases, one driver", kBlocksNothing, IssueFlag::AboutFiles},
+    {"mysql.driver-jar.not-a-driver", Severity::Error, checkJarIsMySqlDriver, "databases, drivers",
+     kBlocksWriting},
     {"sync.client-jars.no-bundle", Severity::Error, checkSvnKitIsOsgiBundle,
-     "subversion, client libraries"},
+     "subversion, client libraries", kBlocksWriting},
 };
 
 } // namespace

@@ -295,11 +295,12 @@ void checkKeysOfAnalyzers(const RuleInput &input, Issues &issues)
 }
 
 constexpr Rule kKeystoreRules[] = {
-    {"keystore.pending", Severity::Error, checkKeyPairNotYetCreated, "vault, keystore"},
+    {"keystore.pending", Severity::Error, checkKeyPairNotYetCreated, "vault, keystore",
+     kBlocksWriting, IssueFlag::PendingKeystore},
     {"keystore.unusable", Severity::Error, checkKeystoreOfPlan<findKeystoreStartupProblems>,
-     "vault, own keystore"},
+     "vault, own keystore", kBlocksWriting},
     {"keystore.missing", Severity::Warning, checkKeystoreOfPlan<findMissingKeystore>,
-     "vault, own keystore"},
+     "vault, own keystore", kBlocksNothing, IssueFlag::MissingKeystore},
     {"keystore.format", Severity::Warning, checkKeystoreOfPlan<findKeystoreFormatProblems>,
      "vault, own keystore"},
     {"keystore.expiry", Severity::Warning, checkKeystoreOfPlan<findCertificateExpiryProblems>,
@@ -308,17 +309,18 @@ constexpr Rule kKeystoreRules[] = {
      "vault, certificate names"},
     {"keystore.untested", Severity::Hint, checkKeystoreOfPlan<findSkippedKeystoreChecks>,
      "vault, own keystore"},
-    {"pack.key", Severity::Warning, checkDefaultPrivateKey, "vault, keystore", RuleSubject::Files},
+    {"pack.key", Severity::Warning, checkDefaultPrivateKey, "vault, keystore", kBlocksNothing,
+     IssueFlag::AboutFiles | IssueFlag::PublishedKey | IssueFlag::OnlyForStartedServers},
     {"pack.key-subject", Severity::Warning, checkUnknownKeysWithWso2Subject,
-     "vault, original certificates", RuleSubject::Files},
+     "vault, original certificates", kBlocksNothing, IssueFlag::AboutFiles},
     {"pack.key-password", Severity::Hint, checkDefaultKeystorePassword, "vault, keystore",
-     RuleSubject::Files},
+     kBlocksNothing, IssueFlag::AboutFiles | IssueFlag::PublishedKey},
     {"pack.analyzer-keys", Severity::Error, checkKeysOfAnalyzers, "spark, shared key",
-     RuleSubject::Files},
+     kBlocksOffline, IssueFlag::AboutFiles},
     {"pack.keystore", Severity::Warning, checkInstalledKeystores, "vault, own keystore",
-     RuleSubject::Files},
+     kBlocksNothing, IssueFlag::AboutFiles},
     {"pack.certificate", Severity::Warning, checkInstalledCertificates, "vault, keystore",
-     RuleSubject::Files},
+     kBlocksNothing, IssueFlag::AboutFiles},
 };
 
 } // namespace

@@ -262,10 +262,12 @@ void checkSharedHosts(const RuleInput &input, Issues &issues)
 }
 
 constexpr Rule kPortRules[] = {
-    {"node.port.range", Severity::Error, checkClusterPortRange, "ports, port offset"},
-    {"node.offset.range", Severity::Error, checkPortOffsetRange, "ports, port offset"},
-    {"node.ports.twice", Severity::Error, checkPortCollisionsWithinNode, "ports, collisions"},
-    {"node.host.shared", Severity::Error, checkSharedHosts, "ports, collisions"},
+    {"node.port.range", Severity::Error, checkClusterPortRange, "ports, port offset", kBlocksAll},
+    {"node.offset.range", Severity::Error, checkPortOffsetRange, "ports, port offset", kBlocksAll},
+    {"node.ports.twice", Severity::Error, checkPortCollisionsWithinNode, "ports, collisions",
+     kBlocksAll},
+    {"node.host.shared", Severity::Error, checkSharedHosts, "ports, collisions", kBlocksAll,
+     IssueFlag::SharedHost},
 };
 
 } // namespace

@@ -12,26 +12,22 @@
 
 namespace das {
 
-/// Collects the issues that validation rules report. Each issue gets the ID and severity of the
-/// rule that is running.
+struct Rule;
+
+/// Collects the issues of one validation rule. Each gets the values of the rule's row.
 class Issues {
 public:
+    Issues(const Rule &rule, QList<Issue> &issues) : m_rule(rule), m_issues(issues) {}
+
     /// Adds an issue about the plan's value at `planKey`, such as "cluster/domain". Every issue
-    /// must suggest a correction, so `fix.label` must not be empty.
-    void add(const QString &planKey, const QString &message, const QString &detail, Fix fix);
+    /// must suggest a correction, so `fix.label` must not be empty. `flags` adds to those of the
+    /// rule.
+    void add(const QString &planKey, const QString &message, const QString &detail, Fix fix,
+             IssueFlags flags = {});
 
 private:
-    friend QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
-                                 const PackInspectionResults &packs);
-
-    /// Removes follow-up errors caused by IPv6 addresses. If a setting already has an error about
-    /// an IPv6 address, any other issue about that setting, such as an invalid host name, is
-    /// removed.
-    void removeMisleadingIpv6Issues();
-
-    QString m_ruleId;
-    Severity m_severity = Severity::Error;
-    QList<Issue> m_issues;
+    const Rule &m_rule;
+    QList<Issue> &m_issues;
 };
 
 /// The input of every validation rule: the plan and what is known about its product and files.
@@ -68,8 +64,13 @@ Fix missingDriverFix(const RuleInput &input, const DatabaseConnection &connectio
 /// the fix is an instruction to download them.
 Fix missingSvnClientFix(const RuleInput &input);
 
-/// Says whether a rule judges the plan, or the files of a product pack or installation folder.
-enum class RuleSubject : quint8 { Plan, Files };
+/// The values of Rule::blockedUses. A new error never blocks PlanUse::Operation, because a plan
+/// that has deployed a cluster must always be able to stop it.
+inline constexpr PlanUses kBlocksNothing;
+/// For an error in files on this computer that a deployment over SSH reads from the nodes instead.
+inline constexpr PlanUses kBlocksOffline = PlanUse::Bundles | PlanUse::Folders;
+inline constexpr PlanUses kBlocksWriting = kBlocksOffline | PlanUse::Hosts;
+inline constexpr PlanUses kBlocksAll = kBlocksWriting | PlanUse::Operation;
 
 /// Describes one validation rule. To add a rule, write a check function and add it to the table in
 /// the matching file, such as portrules.cpp.
@@ -80,8 +81,12 @@ struct Rule {
     /// The documentation section in resources/facts/ that justifies the rule, such as "clustering,
     /// members".
     const char *documentationSection;
-    RuleSubject subject = RuleSubject::Plan;
+    PlanUses blockedUses = kBlocksNothing; ///< Every error blocks something, and nothing else does.
+    IssueFlags flags = {};
 };
+
+/// Returns the row of the rule `id`, or nullptr if there is no such rule.
+const Rule *findRule(const QString &id);
 
 /// Returns the rules about the product, the deployment pattern, the roles and the cluster domain.
 std::span<const Rule> clusterRules();

@@ -174,20 +174,24 @@ void checkUnknownSparkCodec(const RuleInput &input, Issues &issues)
 }
 
 constexpr Rule kSparkRules[] = {
-    {"spark.master-count.too-many", Severity::Error, checkTooManySparkMasters, "spark, masters"},
-    {"spark.master-count.too-few", Severity::Error, checkTooFewSparkMasters, "spark, masters"},
+    {"spark.master-count.too-many", Severity::Error, checkTooManySparkMasters, "spark, masters",
+     kBlocksAll},
+    {"spark.master-count.too-few", Severity::Error, checkTooFewSparkMasters, "spark, masters",
+     kBlocksAll},
     {"spark.master-count.single", Severity::Hint, checkSingleSparkMaster, "spark, masters"},
     {"spark.symbolic-link.not-absolute", Severity::Error, checkSparkSymlinkIsAbsolute,
-     "spark, symbolic link"},
+     "spark, symbolic link", kBlocksAll},
     {"spark.symbolic-link.missing", Severity::Error, checkMissingSparkSymlink,
-     "spark, symbolic link"},
+     "spark, symbolic link", kBlocksAll,
+     IssueFlag::OnlyForStartedServers | IssueFlag::UnequalFolders},
     {"spark.symbolic-link.is-home", Severity::Error, checkSparkSymlinkIsNotInstallPath,
-     "spark, symbolic link"},
+     "spark, symbolic link", kBlocksAll},
     {"spark.symbolic-link.shared", Severity::Hint, checkSparkSymlinkClashOnHost,
      "spark, symbolic link"},
     {"spark.home.different", Severity::Hint, checkAnalyzersNeedExtraSymlinks,
-     "spark, different folders"},
-    {"spark.codec.unknown", Severity::Error, checkUnknownSparkCodec, "spark, compression"},
+     "spark, different folders", kBlocksNothing, IssueFlag::UnequalFolders},
+    {"spark.codec.unknown", Severity::Error, checkUnknownSparkCodec, "spark, compression",
+     kBlocksAll},
 };
 
 } // namespace

@@ -52,10 +52,11 @@ void checkJavaFolders(const RuleInput &input, Issues &issues)
 }
 
 constexpr Rule kSshRules[] = {
-    {"ssh.port.range", Severity::Error, checkSshPort, "launcher, ssh settings"},
-    {"ssh.name.invalid", Severity::Error, checkSshValues, "launcher, ssh settings"},
-    {"ssh.timeout.range", Severity::Error, checkTimeout, "launcher, ssh settings"},
-    {"java.home.not-absolute", Severity::Error, checkJavaFolders, "launcher, java_home"},
+    {"ssh.port.range", Severity::Error, checkSshPort, "launcher, ssh settings", kBlocksAll},
+    {"ssh.name.invalid", Severity::Error, checkSshValues, "launcher, ssh settings", kBlocksAll},
+    {"ssh.timeout.range", Severity::Error, checkTimeout, "launcher, ssh settings", kBlocksAll},
+    {"java.home.not-absolute", Severity::Error, checkJavaFolders, "launcher, java_home",
+     kBlocksAll},
 };
 
 } // namespace

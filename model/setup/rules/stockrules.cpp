@@ -109,9 +109,10 @@ void checkStorePools(const RuleInput &input, Issues &issues)
 constexpr Rule kInsecureDefaultsRules[] = {
     {"security.admin-password", Severity::Warning, checkPlanKeepsDefaultAdminPassword,
      "registry, administrator"},
-    {"pack.pools", Severity::Warning, checkStorePools, "databases, pools", RuleSubject::Files},
+    {"pack.pools", Severity::Warning, checkStorePools, "databases, pools", kBlocksNothing,
+     IssueFlag::AboutFiles},
     {"pack.administrator", Severity::Hint, checkDefaultAdminPassword, "registry, administrator",
-     RuleSubject::Files},
+     kBlocksNothing, IssueFlag::AboutFiles},
 };
 
 } // namespace

@@ -188,11 +188,14 @@ void checkUnknownPlanKeys(const RuleInput &input, Issues &issues)
 constexpr Rule kTextRules[] = {
     {"key.mistyped", Severity::Warning, checkUnknownPlanKeys<true>, "files, values"},
     {"key.unknown", Severity::Hint, checkUnknownPlanKeys<false>, "files, values"},
-    {"text.placeholder", Severity::Error, checkPlaceholdersInValues, "files, values"},
-    {"text.control-character", Severity::Error, checkControlCharacters, "files, values"},
-    {"text.blanks", Severity::Error, checkSurroundingWhitespace, "files, values"},
-    {"address.ipv6", Severity::Error, checkIpv6Addresses<false>, "launcher, ipv4"},
-    {"node.ip.ipv6", Severity::Error, checkIpv6Addresses<true>, "launcher, ipv4"},
+    {"text.placeholder", Severity::Error, checkPlaceholdersInValues, "files, values", kBlocksAll},
+    {"text.control-character", Severity::Error, checkControlCharacters, "files, values",
+     kBlocksAll},
+    {"text.blanks", Severity::Error, checkSurroundingWhitespace, "files, values", kBlocksAll},
+    {"address.ipv6", Severity::Error, checkIpv6Addresses<false>, "launcher, ipv4", kBlocksAll,
+     IssueFlag::ExplainsOthers},
+    {"node.ip.ipv6", Severity::Error, checkIpv6Addresses<true>, "launcher, ipv4", kBlocksAll,
+     IssueFlag::ExplainsOthers},
 };
 
 } // namespace

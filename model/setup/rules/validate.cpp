@@ -63,20 +63,18 @@ std::vector<qsizetype> sortKeyForPlanKey(const QString &planKey)
     return sortKey;
 }
 
-const Rule *findRule(const QString &id)
+/// Removes the issues that only follow from another one, such as "invalid host name" for an IPv6
+/// address.
+void removeExplainedIssues(QList<Issue> &issues)
 {
-    for (const std::span<const Rule> table : allRuleTables())
-        for (const Rule &rule : table)
-            if (id == QLatin1StringView(rule.id))
-                return &rule;
-    return nullptr;
-}
-
-bool concernsOnlyStartedServers(const Issue &issue)
-{
-    return issue.id == "node.ip.loopback"_L1 || issue.id == "mysql.host.loopback"_L1 ||
-           issue.id == "hosts.address.loopback"_L1 ||
-           issue.id == "spark.symbolic-link.missing"_L1 || issue.id == "pack.key"_L1;
+    QSet<QString> explainedKeys;
+    for (const Issue &issue : std::as_const(issues)) {
+        if (issue.has(IssueFlag::ExplainsOthers))
+            explainedKeys.insert(issue.where);
+    }
+    issues.removeIf([&explainedKeys](const Issue &issue) {
+        return explainedKeys.contains(issue.where) && !issue.has(IssueFlag::ExplainsOthers);
+    });
 }
 
 bool isIssueOrderedBefore(const Issue &left, const Issue &right)
@@ -88,25 +86,18 @@ bool isIssueOrderedBefore(const Issue &left, const Issue &right)
 
 } // namespace
 
-void Issues::add(const QString &planKey, const QString &message, const QString &detail, Fix fix)
+void Issues::add(const QString &planKey, const QString &message, const QString &detail, Fix fix,
+                 IssueFlags flags)
 {
     Q_ASSERT(!fix.label.isEmpty());
-    m_issues.append({m_ruleId, m_severity, planKey, message, detail, std::move(fix)});
-}
-
-void Issues::removeMisleadingIpv6Issues()
-{
-    const auto isIpv6Issue = [](const Issue &issue) {
-        return issue.id == "address.ipv6"_L1 || issue.id == "node.ip.ipv6"_L1;
-    };
-    QSet<QString> planKeysWithIpv6Issue;
-    for (const Issue &issue : std::as_const(m_issues)) {
-        if (isIpv6Issue(issue))
-            planKeysWithIpv6Issue.insert(issue.where);
-    }
-    m_issues.removeIf([&](const Issue &issue) {
-        return planKeysWithIpv6Issue.contains(issue.where) && !isIpv6Issue(issue);
-    });
+    m_issues.append({.id = QLatin1StringView(m_rule.id),
+                     .severity = m_rule.severity,
+                     .where = planKey,
+                     .message = message,
+                     .detail = detail,
+                     .fix = std::move(fix),
+                     .blockedUses = m_rule.blockedUses,
+                     .flags = m_rule.flags | flags});
 }
 
 const PackInspectionResult *RuleInput::home(const NodePlan &node) const
@@ -161,30 +152,33 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
     }
     const RuleInput input{planWithPeers, profile, effectivePortsPerNode(plan, profile), packs,
                           allPlanValues(plan)};
-    Issues issues;
+    QList<Issue> issues;
     for (const std::span<const Rule> table : allRuleTables()) {
         for (const Rule &rule : table) {
-            issues.m_ruleId = QLatin1StringView(rule.id);
-            issues.m_severity = rule.severity;
-            rule.check(input, issues);
+            Issues issuesOfRule(rule, issues);
+            rule.check(input, issuesOfRule);
         }
     }
-    issues.removeMisleadingIpv6Issues();
-    if (usesSamplePack(plan))
-        issues.m_issues.removeIf(reportsMissingJar);
-    if (hasOnlySampleNodes(plan))
-        issues.m_issues.removeIf(concernsOnlyStartedServers);
-    std::ranges::stable_sort(issues.m_issues, isIssueOrderedBefore);
-    for (const Issue &issue : std::as_const(issues.m_issues))
+    removeExplainedIssues(issues);
+    IssueFlags irrelevantFlags;
+    irrelevantFlags.setFlag(IssueFlag::MissingJar, usesSamplePack(plan));
+    irrelevantFlags.setFlag(IssueFlag::OnlyForStartedServers, hasOnlySampleNodes(plan));
+    issues.removeIf([irrelevantFlags](const Issue &issue) {
+        return issue.flags.testAnyFlags(irrelevantFlags);
+    });
+    std::ranges::stable_sort(issues, isIssueOrderedBefore);
+    for (const Issue &issue : std::as_const(issues))
         qCDebug(lcRules) << issue.id << "at" << issue.where;
-    return issues.m_issues;
+    return issues;
 }
 
-bool reportsMissingJar(const Issue &issue)
+const Rule *findRule(const QString &id)
 {
-    return issue.id == "pack.driver"_L1 || issue.id == "pack.svn-client"_L1 ||
-           issue.id == "jar.not-downloaded"_L1 || issue.id == "mysql.driver-jar.missing"_L1 ||
-           issue.id == "sync.client-jars.missing"_L1;
+    for (const std::span<const Rule> table : allRuleTables())
+        for (const Rule &rule : table)
+            if (id == QLatin1StringView(rule.id))
+                return &rule;
+    return nullptr;
 }
 
 QStringList ruleIds()
@@ -201,12 +195,6 @@ const ProductFact *documentationForRule(const QString &ruleId)
     const Rule *rule = findRule(ruleId);
     return rule != nullptr ? findProductFact(QString::fromLatin1(rule->documentationSection))
                            : nullptr;
-}
-
-bool isPackContentRule(const QString &ruleId)
-{
-    const Rule *rule = findRule(ruleId);
-    return rule != nullptr && rule->subject == RuleSubject::Files;
 }
 
 } // namespace das

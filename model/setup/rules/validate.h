@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Checks a plan against all validation rules. The wizard validates the plan whenever it changes,
-/// and the command line does so in `das-setup check` and before it uses a plan.
+/// Checks a plan against all validation rules. inspection.h reads the files that the rules judge,
+/// and decides whether a plan may be written.
 #include "base/pack/packinspection.h"
 #include "base/plan/clusterplan.h"
 #include "base/plan/issue.h"
@@ -26,13 +26,6 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
 /// Returns the documentation section that explains the validation rule `ruleId`, or nullptr if
 /// there is no such rule.
 const ProductFact *documentationForRule(const QString &ruleId);
-
-/// Returns true if the rule `ruleId` is about the contents of a product pack
-/// or installation folder.
-bool isPackContentRule(const QString &ruleId);
-
-/// Returns true if `issue` is about a missing JDBC driver or SVN client library.
-bool reportsMissingJar(const Issue &issue);
 
 /// Returns the IDs of all rules, in the order in which they run.
 QStringList ruleIds();

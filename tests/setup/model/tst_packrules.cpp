@@ -474,7 +474,7 @@ void TestPackRules::every_pack_rule_has_a_test_row()
             testedRuleIds.insert(line.section(u' ', 1, 1));
     }
     for (const QString &id : ruleIds())
-        QVERIFY2(!isPackContentRule(id) || testedRuleIds.contains(id),
+        QVERIFY2(!test::isPackContentRule(id) || testedRuleIds.contains(id),
                  qPrintable(id + u" has no row"_s));
 }
 
@@ -505,4 +505,5 @@ const test::Registration<TestPackRules> registration;
 
 } // namespace das::tst_packrules
 
+#include "support/rulerows.h"
 #include "tst_packrules.moc"

@@ -177,6 +177,17 @@ private slots:
         QVERIFY(!isRefused("jdbc:db2://db:50000/a", u"com.ibm.db2.jcc.DB2Driver"_s));
     }
 
+    void only_errors_block_and_no_new_one_blocks_an_operation()
+    {
+        int operationBlockerCount = 0;
+        for (const QString &id : ruleIds()) {
+            const Rule &rule = *findRule(id);
+            QVERIFY2((rule.severity == Severity::Error) == bool(rule.blockedUses), rule.id);
+            operationBlockerCount += rule.blockedUses.testFlag(PlanUse::Operation) ? 1 : 0;
+        }
+        QCOMPARE_LE(operationBlockerCount, 87); // Release 1.0.0 has these rules already.
+    }
+
     void valid_plan_has_no_issues();
     void sample_plans_have_no_errors_data();
     void sample_plans_have_no_errors();
@@ -864,7 +875,7 @@ void TestRules::every_rule_has_a_test_row()
         {u"jar.unreadable"_s, u"mysql.driver-jar.not-a-driver"_s, u"sync.client-jars.no-bundle"_s};
     // The rules about the plan's keystore are tested in tst_keyscommand.
     for (const QString &id : ruleIds())
-        QVERIFY2(isPackContentRule(id) || id.startsWith("keystore."_L1) ||
+        QVERIFY2(test::isPackContentRule(id) || id.startsWith("keystore."_L1) ||
                      testedRuleIds.contains(id),
                  qPrintable(id + u" has no row"_s));
 }
@@ -980,4 +991,5 @@ const test::Registration<TestRules> registration;
 
 } // namespace das::tst_rules
 
+#include "support/rulerows.h"
 #include "tst_rules.moc"

@@ -3,7 +3,6 @@
 #include "base/plan/databases.h"
 #include "base/support/text.h"
 #include "frame/connections/connectionrows.h"
-#include "frame/session/fixinwindow.h"
 #include "frame/session/plansession.h"
 #include "frame/steps/stepstatus.h"
 #include "frame/widgets/controls.h"
@@ -203,7 +202,7 @@ void ConnectionPanel::refresh()
         // The row offers a jar that is on this computer, so that one cause has one row.
         for (const Issue &issue : m_session.issuesForSettings(m_issueSettings)) {
             const auto isRowOfIssue = [&issue](const CheckRow &row) { return row.id == issue.id; };
-            if (isMissingJarIssue(issue) && rows.removeIf(isRowOfIssue) > 0)
+            if (issue.has(IssueFlag::MissingJar) && rows.removeIf(isRowOfIssue) > 0)
                 rows.first().actions.prepend(issueAction(issue));
         }
     }

@@ -8,8 +8,4 @@ namespace das {
 /// creates a key pair by itself.
 Fix fixInWindow(const Issue &issue);
 
-/// Returns true if `issue` says that the nodes would lack a jar. Its fix can be applied only if
-/// that jar was found on this computer.
-bool isMissingJarIssue(const Issue &issue);
-
 } // namespace das

@@ -94,16 +94,8 @@ qsizetype indexOfNodeOwningFile(const ClusterPlan &plan, const QString &file)
 /// is not on this computer. MissingJars reports such a jar, and offers its download.
 bool isResolvedByDeployment(const Issue &issue)
 {
-    return issue.id == "keystore.pending"_L1 || (isMissingJarIssue(issue) && !issue.fix.apply);
-}
-
-/// Returns true for a hint that follows from a choice alone, and that the page of that choice
-/// states.
-bool isExplainedBesideItsField(const Issue &issue)
-{
-    static const QStringList ids{u"pattern.minimum-ha.split-brain"_s, u"pack.purging"_s,
-                                 u"purging.all-tables"_s};
-    return ids.contains(issue.id);
+    return issue.has(IssueFlag::PendingKeystore) ||
+           (issue.has(IssueFlag::MissingJar) && !issue.fix.apply);
 }
 
 } // namespace
@@ -221,7 +213,8 @@ const QList<Issue> &PlanSession::issues() const
     if (!m_isIssueCacheValid && !m_isValidationDeferred) {
         m_issues = validate(planWithDownloadedJars(), profile(), m_packInspectionResults);
         m_issues.removeIf(isResolvedByDeployment);
-        m_issues.removeIf(isExplainedBesideItsField);
+        m_issues.removeIf(
+            [](const Issue &issue) { return issue.has(IssueFlag::FollowsFromChoice); });
         for (Issue &issue : m_issues)
             issue.fix = fixInWindow(issue);
         std::ranges::stable_sort(m_issues, std::ranges::greater{}, &Issue::severity);
@@ -526,7 +519,7 @@ bool PlanSession::isMissingValueIssue(const Issue &issue) const
     // user has never filled in. An issue about the files inside the product zip is always an
     // ordinary issue.
     if (m_areAllStepsVisited || m_shouldReportEmptyRequiredFields ||
-        m_settingsEverFilledIn.contains(issue.where) || isPackContentRule(issue.id))
+        m_settingsEverFilledIn.contains(issue.where) || issue.has(IssueFlag::AboutFiles))
         return false;
     const std::optional<PlanValue> found = valueAt(m_plan, issue.where);
     return found && found->isText() && valueToText(found->value).isEmpty();

@@ -256,7 +256,7 @@ QList<CheckRow> LocalDeployTarget::rowsForRefusedFolders()
         const QString folderKey = folderKeyOf(plan(), row.node);
         const QList<Issue> issues = session().issuesForSettings({folderKey.section(u'/', 0, 1)});
         const auto issue = std::ranges::find_if(issues, [&folderKey](const Issue &candidate) {
-            return candidate.where == folderKey || candidate.id == "pack.home"_L1;
+            return candidate.where == folderKey || candidate.has(IssueFlag::OtherProduct);
         });
         if (issue == issues.end())
             nodesByReason[row.text].append(row.node);

@@ -78,7 +78,9 @@ QString passwordPurpose(const ClusterPlan &plan, const QString &name)
 /// Returns the jars that the plan names, but that are no readable jars on this computer.
 QStringList foreignJarPaths(const PlanSession &session)
 {
-    if (std::ranges::count(session.issues(), "jar.unreadable"_L1, &Issue::id) == 0)
+    if (std::ranges::none_of(session.issues(), [](const Issue &issue) {
+            return issue.has(IssueFlag::UnreadableJar);
+        }))
         return {};
     const auto &jars = session.packs().jars.jarInfoByPathInPlan;
     QStringList paths = jarPathsInPlan(session.plan());
@@ -197,14 +199,11 @@ bool MissingView::isInUse() const
            });
 }
 
-bool MissingView::covers(const QString &ruleId) const
+bool MissingView::covers(IssueFlags flags) const
 {
-    static const QHash<QString, QString> rowIdByRule{{u"keystore.missing"_s, kKeyRowId},
-                                                     {u"jar.unreadable"_s, kForeignJarsRowId},
-                                                     {u"jar.not-downloaded"_s, kJarsRowId},
-                                                     {u"pack.driver"_s, kJarsRowId},
-                                                     {u"pack.svn-client"_s, kJarsRowId}};
-    return isMissing(rowIdByRule.value(ruleId));
+    return (flags.testFlag(IssueFlag::MissingKeystore) && isMissing(kKeyRowId)) ||
+           (flags.testFlag(IssueFlag::UnreadableJar) && isMissing(kForeignJarsRowId)) ||
+           (flags.testFlag(IssueFlag::MissingJar) && isMissing(kJarsRowId));
 }
 
 QList<CheckRow> MissingView::unmetNeeds() const

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/plan/issue.h"
 #include "base/support/result.h"
 #include "frame/widgets/checklist.h"
 #include "frame/widgets/pagebody.h"
@@ -39,8 +40,8 @@ public:
     bool isDownloading() const;
     /// Returns true while the user types a password here, or waits for its test.
     bool isInUse() const;
-    /// Returns true if a row already says what the rule `ruleId` reports.
-    bool covers(const QString &ruleId) const;
+    /// Returns true if a row already says what an issue with `flags` reports.
+    bool covers(IssueFlags flags) const;
     /// Returns the row for the result that names the jars which the written files lack, if any.
     QList<CheckRow> unmetNeeds() const;
 

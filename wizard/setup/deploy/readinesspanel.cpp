@@ -227,7 +227,7 @@ QList<CheckRow> ReadinessPanel::rowsOfTarget(DeployTarget &target) const
 {
     const QStringList failedHosts = hostsOfFailedTests(m_tests);
     const bool lacksFiles = !m_missing.fileRequest().isEmpty() ||
-                            m_missing.covers(u"jar.unreadable"_s) ||
+                            m_missing.covers(IssueFlag::UnreadableJar) ||
                             !m_session.clusterKeys().reasonNotReady().isEmpty();
     QList<CheckRow> rows = target.checkRows();
     rows.removeIf([&](const CheckRow &row) {
@@ -326,8 +326,8 @@ QList<CheckRow> ReadinessPanel::rowsForIssues(QList<Issue> issues) const
     constexpr int kMaxRowsOfRule = 2;
     const QStringList failedHosts = hostsOfFailedTests(m_tests);
     issues.removeIf([&](const Issue &issue) {
-        return issue.severity == Severity::Hint || m_missing.covers(issue.id) ||
-               (issue.id == "hosts.unlisted"_L1 &&
+        return issue.severity == Severity::Hint || m_missing.covers(issue.flags) ||
+               (issue.has(IssueFlag::UnlistedHost) &&
                 failedHosts.contains(issue.where.section(u'/', 1)));
     });
     QList<CheckRow> rows;
@@ -410,8 +410,10 @@ void ReadinessPanel::showDeviations()
 {
     QList<Deviation> deviations = findDeviations(m_session.plan());
     deviations.removeIf([this](const Deviation &deviation) {
-        return std::ranges::count(m_session.issuesForSettings({deviation.where}),
-                                  "spark.symbolic-link.missing"_L1, &Issue::id) > 0;
+        return std::ranges::any_of(
+            m_session.issuesForSettings({deviation.where}), [](const Issue &issue) {
+                return issue.has(IssueFlag::UnequalFolders) && issue.severity == Severity::Error;
+            });
     });
     m_deviations->setDeviations(deviations);
 }

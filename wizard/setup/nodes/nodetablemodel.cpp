@@ -312,7 +312,7 @@ void NodeTableModel::reloadCellIssues()
         QList<NodeColumn> columns = columnsForPlanKey(issue.where);
         // If two nodes use the same port, also highlight the address cell, because changing the
         // address is another way to resolve the conflict.
-        if (issue.id == "node.host.shared"_L1)
+        if (issue.has(IssueFlag::SharedHost))
             columns.append(NodeColumn::Address);
         for (const NodeColumn column : std::as_const(columns)) {
             const int key = first.row() * kNodeColumnCount + static_cast<int>(column);

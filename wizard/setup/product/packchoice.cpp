@@ -247,9 +247,8 @@ void PackChoice::showPackInspectionStatus()
 QList<Issue> PackChoice::packIssues() const
 {
     QList<Issue> packIssues = m_session.issuesForSettings({u"source"_s});
-    // Remove the issue "pack.product", which says that the zip file contains a different product
-    // version than the plan expects. PackView already shows this mismatch in its own row.
-    packIssues.removeIf([](const Issue &issue) { return issue.id == "pack.product"_L1; });
+    // PackView has its own row for a pack of another product.
+    packIssues.removeIf([](const Issue &issue) { return issue.has(IssueFlag::OtherProduct); });
     return packIssues;
 }
 
