@@ -43,6 +43,7 @@ das_add_model_library(rules
     databaserules.cpp
     derivedvalues.cpp
     initialplan.cpp
+    inspection.cpp
     jarrules.cpp
     keystorerules.cpp
     noderules.cpp
@@ -59,7 +60,7 @@ das_add_model_library(rules
     urlproblems.cpp
     validate.cpp
 )
-target_link_libraries(das_rules PUBLIC das_plan das_profile das_pack PRIVATE das_support das_change das_keys)
+target_link_libraries(das_rules PUBLIC das_plan das_profile das_pack das_change PRIVATE das_support das_keys)
 
 das_add_model_library(drawing
     cards.cpp

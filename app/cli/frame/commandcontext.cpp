@@ -270,39 +270,29 @@ std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandCon
     return input;
 }
 
-QList<Issue> findPlanErrors(const DeploymentInput &input)
+std::optional<PackInspectionResults> requireValidPlan(const DeploymentInput &input, PlanUse use,
+                                                      CommandContext &context)
 {
-    QList<Issue> errors = validate(input.plan, input.profile);
-    errors.removeIf([](const Issue &issue) { return issue.severity != Severity::Error; });
+    const PlanInspection inspection = inspectPlan(input);
+    const QList<Issue> errors = inspection.errorsThatBlock(use);
     if (errors.isEmpty())
-        return errors;
-    QStringList folders;
-    for (const NodePlan &node : input.plan.nodes)
-        folders.append(node.currentConfigurationPath());
-    const QList<Issue> issues =
-        validate(input.plan, input.profile,
-                 {{}, inspectInstallationFolders(folders, input.plan.product), {}});
-    errors.removeIf([&issues](const Issue &error) {
-        return std::ranges::count(issues, error.id, &Issue::id) == 0;
-    });
-    return errors;
-}
-
-bool requireValidPlan(const DeploymentInput &input, CommandContext &context)
-{
-    if (const QList<Issue> errors = findPlanErrors(input); !errors.isEmpty()) {
-        context.printMessageRows(issueRows(errors));
+        return inspection.files;
+    context.printMessageRows(issueRows(errors));
+    if (std::ranges::all_of(
+            errors, [](const Issue &error) { return error.has(IssueFlag::UnreadableFile); }))
+        context.reportError(ExitFailure,
+                            {Text::tr("Correct these files, and repeat the command.")});
+    else
         context.reportError(
             ExitUsage,
             {Text::tr("Correct these errors in %1, and repeat the command.").arg(input.planFile)});
-    }
-    return context.exitCode == ExitDone;
+    return std::nullopt;
 }
 
-std::optional<DeploymentInput> loadValidPlan(CommandContext &context)
+std::optional<DeploymentInput> loadPlanToOperate(CommandContext &context)
 {
     const std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
-    return input && requireValidPlan(*input, context) ? input : std::nullopt;
+    return input && requireValidPlan(*input, PlanUse::Operation, context) ? input : std::nullopt;
 }
 
 bool requireKnownNode(const DeploymentInput &input, CommandContext &context)
@@ -339,7 +329,8 @@ std::unique_ptr<PackSource> openProductPack(const DeploymentInput &input, const 
 
 std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &baselines,
                                                       const DeploymentInput &input,
-                                                      CommandContext &context)
+                                                      CommandContext &context,
+                                                      const PackInspectionResults &known)
 {
     PackInspectionResults packs;
     for (const Baseline &baseline : baselines) {
@@ -357,14 +348,19 @@ std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &bas
             continue;
         if (startsFromProductPack ? packs.source.has_value() : packs.homes.contains(path))
             continue;
-        const std::unique_ptr<PackSource> pack = openProductPack(input, path, context);
-        if (!pack)
-            return std::nullopt;
-        const PackInspectionResult packInspectionResult = inspectPackFiles(*pack, *input.profile);
+        PackInspectionResult inspection = startsFromProductPack
+                                              ? known.source.value_or(PackInspectionResult())
+                                              : known.homes.value(path);
+        if (inspection.productId != input.plan.product) {
+            const std::unique_ptr<PackSource> pack = openProductPack(input, path, context);
+            if (!pack)
+                return std::nullopt;
+            inspection = inspectPackFiles(*pack, *input.profile);
+        }
         if (startsFromProductPack)
-            packs.source = packInspectionResult;
+            packs.source = inspection;
         else
-            packs.homes.insert(path, packInspectionResult);
+            packs.homes.insert(path, inspection);
     }
     // With Membership::KeepExisting, validation needs each node's current Hazelcast settings. If
     // the loop above read the product zip for a node, those settings are still unknown. Read them

@@ -11,6 +11,7 @@
 #include "base/support/result.h"
 #include "cli/frame/cli.h"
 #include "setup/change/baseline.h"
+#include "setup/rules/inspection.h"
 #include "setup/rules/validate.h"
 
 #include <QHash>
@@ -108,17 +109,16 @@ std::optional<DeploymentInput> loadPlan(const QString &file, CommandContext &con
 /// added to the loaded plan.
 std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandContext &context);
 
-/// Returns the errors of the plan itself. A missing value is no error if the nodes' files have
-/// their own, as those of an imported cluster can.
-QList<Issue> findPlanErrors(const DeploymentInput &input);
-
-/// Returns true if the plan has no errors. Otherwise prints them, and sets the exit code to
+/// Returns the files that inspectPlan() has read, unless an error blocks `use`. Otherwise prints
+/// those errors, and sets the exit code: ExitFailure if all are about unreadable files, and else
 /// ExitUsage.
-bool requireValidPlan(const DeploymentInput &input, CommandContext &context);
+std::optional<PackInspectionResults> requireValidPlan(const DeploymentInput &input, PlanUse use,
+                                                      CommandContext &context);
 
-/// Loads and validates the plan file that is named on the command line. If the plan is unreadable
-/// or has errors, prints the errors, sets the exit code to ExitUsage and returns std::nullopt.
-std::optional<DeploymentInput> loadValidPlan(CommandContext &context);
+/// Loads the plan file that is named on the command line, for PlanUse::Operation. If the plan is
+/// unreadable or blocked, prints the errors, sets the exit code to ExitUsage and returns
+/// std::nullopt.
+std::optional<DeploymentInput> loadPlanToOperate(CommandContext &context);
 
 /// Returns true unless --node names a node that is not in the plan, which is a usage error.
 bool requireKnownNode(const DeploymentInput &input, CommandContext &context);
@@ -131,11 +131,12 @@ bool requireKnownNode(const DeploymentInput &input, CommandContext &context);
 std::unique_ptr<PackSource> openProductPack(const DeploymentInput &input, const QString &path,
                                             CommandContext &context);
 
-/// Reads the details that plan validation needs from the product pack (the zip from WSO2) and from
-/// the nodes' installation folders. Returns std::nullopt if the pack or a folder cannot be opened.
+/// Returns the inspections of only those packs and folders from which `baselines` start. It reads
+/// the ones that `known` lacks. Returns std::nullopt if one of them cannot be opened.
 std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &baselines,
                                                       const DeploymentInput &input,
-                                                      CommandContext &context);
+                                                      CommandContext &context,
+                                                      const PackInspectionResults &known = {});
 
 /// Prints the warnings about the product pack and the installation folders to standard error.
 /// Missing jars are left out, because `check` and the list "Will the nodes start?" name them.

@@ -14,7 +14,7 @@ namespace {
 void controlServers(HostOperation operation, CommandContext &context,
                     const QDateTime &reindexSince = {})
 {
-    std::optional<DeploymentInput> input = loadValidPlan(context);
+    std::optional<DeploymentInput> input = loadPlanToOperate(context);
     if (!input || (operation != HostOperation::Stop && !loadAdminPassword(*input, context)) ||
         !requireKnownNode(*input, context))
         return;

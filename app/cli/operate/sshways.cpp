@@ -6,14 +6,11 @@
 #include "base/support/text.h"
 #include "cli/operate/runonhosts.h"
 #include "cli/operate/signin.h"
-#include "cli/setup/fetchjars.h"
 #include "cli/setup/secretsource.h"
 #include "cli/setup/sharedsteps.h"
 #include "operate/status/hostclient.h"
 #include "operate/status/nodekeystore.h"
 #include "setup/keys/keypair.h"
-
-#include <QFileInfo>
 
 namespace das {
 
@@ -54,31 +51,20 @@ bool rejectDeployOptions(CommandContext &context)
     return context.exitCode != ExitDone;
 }
 
-bool prepareSshDeployment(DeploymentInput &input, CommandContext &context)
+QList<Baseline> baselinesForHosts(const DeploymentInput &input)
 {
-    // Only a new node needs the pack.
-    return requireSshSupport(input.plan, context) &&
-           (!QFileInfo::exists(input.source) || openProductPack(input, input.source, context)) &&
-           fetchMissingJars(input,
-                            input.source.isEmpty() ? knownBaselines(input) : bundleBaselines(input),
-                            context);
+    return input.source.isEmpty() ? knownBaselines(input) : bundleBaselines(input);
 }
 
-bool prepareLocalCheck(DeploymentInput &input, CommandContext &context)
-{
-    return requireFolders(input, context) &&
-           fetchMissingJars(input, folderBaselines(input), context);
-}
-
+/// Loads the plan with its stored passwords. The run asks for the others that it needs.
 std::optional<DeploymentInput> loadInputForHosts(bool isLocal, CommandContext &context)
 {
-    std::optional<DeploymentInput> input = loadValidPlan(context);
-    // The run asks for the passwords that it needs and that are not stored.
-    if (input &&
-        (isLocal ? prepareLocalCheck(*input, context) : prepareSshDeployment(*input, context)) &&
-        loadStoredSecrets(*input, context))
-        return input;
-    return std::nullopt;
+    const std::optional<WritablePlan> plan =
+        isLocal ? loadPlanToWrite(PlanUse::Folders, folderBaselines, context)
+                : loadPlanToWrite(PlanUse::Hosts, baselinesForHosts, context);
+    if (!plan || (!isLocal && !requireSshSupport(plan->input.plan, context)))
+        return std::nullopt;
+    return plan->input;
 }
 
 void deployOrCheckHosts(CommandContext &context)
@@ -117,7 +103,7 @@ void diffInEitherWay(CommandContext &context)
             compareOnThisComputer(*input, context);
         return;
     }
-    if (!requireValidPlan(*input, context))
+    if (!requireValidPlan(*input, PlanUse::Operation, context))
         return;
     const auto printReview = [&](const Review &review) {
         printDiffs(review, input->plan, u"deploy"_s, context);
@@ -168,7 +154,7 @@ void undoOverSsh(CommandContext &context)
 {
     if (rejectOptions({u"--force"_s, u"--remove-restored"_s}, u"SSH"_s, context))
         return;
-    std::optional<DeploymentInput> input = loadValidPlan(context);
+    std::optional<DeploymentInput> input = loadPlanToOperate(context);
     if (!input || !requireSshSupport(input->plan, context))
         return;
     if (context.hasFlag(u"--list"_s))
@@ -209,7 +195,7 @@ void fetchKeystore(CommandContext &context)
 {
     if (rejectOptions({u"--renew"_s}, u"--from-nodes"_s, context))
         return;
-    const std::optional<DeploymentInput> input = loadValidPlan(context);
+    const std::optional<DeploymentInput> input = loadPlanToOperate(context);
     if (!input)
         return;
     const Result<SshAccess> access = sshAccessFromPlan(input->plan, context);

@@ -7,6 +7,7 @@
 #include "cli/setup/fetchjars.h"
 #include "cli/setup/printreadiness.h"
 #include "cli/setup/secretsource.h"
+#include "cli/setup/sharedsteps.h"
 #include "setup/output/bundle.h"
 #include "setup/review/bundlereview.h"
 #include "setup/services/trypasswords.h"
@@ -88,14 +89,13 @@ QStringList failuresAgainstReplacing(const QDir &folder, const DeploymentInput &
 
 void runBundle(CommandContext &context)
 {
-    std::optional<DeploymentInput> input = loadValidPlan(context);
-    if (!input)
+    std::optional<WritablePlan> plan = loadPlanToWrite(PlanUse::Bundles, bundleBaselines, context);
+    if (!plan)
         return;
-    if (!loadStoredSecrets(*input, context))
-        return;
+    DeploymentInput *input = &plan->input;
     const std::optional<PackInspectionResults> packs =
-        inspectBaselines(bundleBaselines(*input), *input, context);
-    if (!packs || !fetchMissingJars(*input, bundleBaselines(*input), context))
+        inspectBaselines(bundleBaselines(*input), *input, context, plan->files);
+    if (!packs)
         return;
     printPackWarnings(*input, *packs, context);
     const bool wasPlanUsedBefore = input->plan.security.adminPasswordExists;

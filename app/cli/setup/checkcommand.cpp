@@ -1,11 +1,8 @@
 #include "cli/setup/commands.h"
 
 #include "base/pack/jardownloads.h"
-#include "base/support/folderpaths.h"
 #include "base/support/text.h"
 #include "cli/setup/secretsource.h"
-#include "setup/change/changecalculator.h"
-#include "setup/change/knownfiles.h"
 
 #include <algorithm>
 
@@ -26,32 +23,6 @@ Issue missingPackIssue(const QString &path)
             {Text::tr("Enter the path of the zip from WSO2"), {}}};
 }
 
-/// Applies the plan to the pack and the folders in memory, and returns an issue for the first file
-/// that cannot be edited, such as a start script without its java command.
-std::optional<Issue> findUneditableFile(DeploymentInput input, const PackInspectionResults &packs)
-{
-    input.isPreview = true;
-    const QList<Baseline> known = knownBaselines(input);
-    ChangeCalculator calculator(input, known);
-    for (const Baseline &baseline : known + bundleBaselines(input)) {
-        const bool isPack = baseline.kind == BaselineKind::Pack;
-        const PackInspectionResult contents = isPack ? packs.source.value_or(PackInspectionResult())
-                                                     : packs.homes.value(baseline.path);
-        if (contents.productId != input.plan.product || !contents.missingFiles.isEmpty())
-            continue; // The rules report these.
-        const Result<ChangeSet> changes = calculator.changesFor(baseline);
-        if (!changes && changes.error().where.isEmpty() &&
-            changes.error().file.startsWith(baseline.path))
-            return Issue{u"pack.unreadable"_s,
-                         Severity::Error,
-                         isPack ? u"source"_s : u"nodes"_s,
-                         Text::tr("A file of %1 cannot be edited").arg(baseline.node.id),
-                         changes.error().text(),
-                         {Text::tr("Correct the file, or copy it from the original pack")}};
-    }
-    return std::nullopt;
-}
-
 void runCheck(CommandContext &context)
 {
     std::optional<DeploymentInput> input = loadPlan(context.planFile(), context);
@@ -63,19 +34,7 @@ void runCheck(CommandContext &context)
         return;
     const QString &packPath = input->source;
     addDownloadedJars(input->plan, packPath); // A deployment uses them too.
-    JarSearchPaths jarSearchPaths{{}, packPath, {}};
-    for (const NodePlan &node : input->plan.nodes)
-        jarSearchPaths.installationFolders.append(node.currentConfigurationPath());
-    for (const QString &jar : jarPathsInPlan(input->plan))
-        jarSearchPaths.localPathByPlanPath.insert(jar, jar);
-    PackInspectionResults packs = inspectKnownFiles(*input);
-    packs.jars = scanForJars(jarSearchPaths);
-    for (const QString &folder : std::as_const(jarSearchPaths.installationFolders))
-        packs.realPathByFolder.insert(folder, realFolderPath(folder));
-    if (hasKeystore)
-        packs.keystore = inspectKeystoreFile(input->plan.security.keystore,
-                                             input->secrets.value(kKeystorePasswordName));
-    QList<Issue> issues = validate(input->plan, input->profile, packs);
+    auto [packs, issues] = inspectPlan(*input);
     if (std::ranges::count(issues, Severity::Error, &Issue::severity) == 0) {
         if (const std::optional<Issue> issue = findUneditableFile(*input, packs))
             issues.prepend(*issue);

@@ -12,17 +12,37 @@ namespace das {
 
 namespace {
 
-/// Downloads the jars that the folders of the selected nodes lack, if the user has asked for that,
-/// and prints the warnings about these folders. Returns what is known about the nodes' start, or
-/// std::nullopt after an error.
-std::optional<Readiness> prepareLocalFolders(DeploymentInput &input, CommandContext &context)
+/// Returns true if each selected node has an installation folder in the plan.
+bool requireFolders(const DeploymentInput &input, CommandContext &context)
 {
-    QList<Baseline> baselines = folderBaselines(input);
+    for (const NodePlan &node : input.plan.nodes) {
+        if (context.selectsNode(node.id) && node.folderOnThisComputer().isEmpty()) {
+            context.reportError(
+                ExitUsage,
+                {Text::tr("the installation folder of %1 is missing; add its \"home\" to "
+                          "the plan, or create bundles")
+                     .arg(node.id),
+                 input.planFile});
+            return false;
+        }
+    }
+    return true;
+}
+
+QList<Baseline> selectedBaselines(QList<Baseline> baselines, const CommandContext &context)
+{
     baselines.removeIf(
         [&](const Baseline &baseline) { return !context.selectsNode(baseline.node.id); });
-    if (!fetchMissingJars(input, baselines, context))
-        return std::nullopt;
-    std::optional<PackInspectionResults> packs = inspectBaselines(baselines, input, context);
+    return baselines;
+}
+
+/// Prints the warnings about the folders of the selected nodes. Returns what is known about the
+/// nodes' start, or std::nullopt after an error.
+std::optional<Readiness> prepareLocalFolders(const WritablePlan &plan, CommandContext &context)
+{
+    const DeploymentInput &input = plan.input;
+    std::optional<PackInspectionResults> packs = inspectBaselines(
+        selectedBaselines(folderBaselines(input), context), input, context, plan.files);
     if (!packs)
         return std::nullopt;
     // The deployment warns of a running server itself, but only if that server's files change.
@@ -39,21 +59,42 @@ void runDeploy(CommandContext &context)
     if (!kind)
         return;
     RunRequest request{.kind = *kind};
-    std::optional<DeploymentInput> input = loadValidPlan(context);
-    if (!input || !requireKnownNode(*input, context) || !requireFolders(*input, context) ||
-        !loadStoredSecrets(*input, context))
+    const std::optional<WritablePlan> plan =
+        loadPlanToWrite(PlanUse::Folders, folderBaselines, context);
+    if (!plan)
         return;
-    for (const NodePlan &node : std::as_const(input->plan.nodes)) {
+    for (const NodePlan &node : plan->input.plan.nodes) {
         if (!context.selectsNode(node.id))
             request.skippedNodes.append(node.id);
     }
-    if (const std::optional<Readiness> readiness = prepareLocalFolders(*input, context)) {
+    if (const std::optional<Readiness> readiness = prepareLocalFolders(*plan, context)) {
         request.readiness = *readiness;
-        runInFolders(*input, request, context);
+        runInFolders(plan->input, request, context);
     }
 }
 
 } // namespace
+
+std::optional<WritablePlan> loadPlanToWrite(PlanUse use,
+                                            QList<Baseline> (*baselinesOf)(const DeploymentInput &),
+                                            CommandContext &context)
+{
+    std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
+    if (!input || !loadStoredSecrets(*input, context))
+        return std::nullopt;
+    std::optional<PackInspectionResults> files = requireValidPlan(*input, use, context);
+    if (!files || !requireKnownNode(*input, context) ||
+        (use == PlanUse::Folders && !requireFolders(*input, context)))
+        return std::nullopt;
+    const ClusterPlan withoutDownloads = input->plan;
+    if (!fetchMissingJars(*input, selectedBaselines(baselinesOf(*input), context), context))
+        return std::nullopt;
+    if (input->plan != withoutDownloads) // The new driver may not suit the plan.
+        files = requireValidPlan(*input, use, context);
+    return files.transform([&input](const PackInspectionResults &valid) {
+        return WritablePlan{.input = *input, .files = valid};
+    });
+}
 
 std::optional<DeploymentKind> deploymentOrDryRun(CommandContext &context)
 {
@@ -66,22 +107,6 @@ std::optional<DeploymentKind> deploymentOrDryRun(CommandContext &context)
     if (rejectOptions(unusedOptions, u"--dry-run"_s, context))
         return std::nullopt;
     return DeploymentKind::DryRun;
-}
-
-bool requireFolders(const DeploymentInput &input, CommandContext &context)
-{
-    for (const NodePlan &node : input.plan.nodes) {
-        if (context.selectsNode(node.id) && node.folderOnThisComputer().isEmpty()) {
-            context.reportError(
-                ExitUsage,
-                {Text::tr("the installation folder of %1 is missing; add its \"home\" to "
-                          "the plan, or create bundles")
-                     .arg(node.id),
-                 input.planFile});
-            return false;
-        }
-    }
-    return true;
 }
 
 Command deployCommand()

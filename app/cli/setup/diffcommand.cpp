@@ -28,7 +28,7 @@ QJsonObject toJson(const QString &nodeId, const FileChange &file, const FileDiff
 bool canInspectFolders(const DeploymentInput &input)
 {
     return std::ranges::all_of(knownBaselines(input), canInspectFolder) &&
-           findPlanErrors(input).isEmpty();
+           inspectPlan(input).errorsThatBlock(PlanUse::Operation).isEmpty();
 }
 
 /// Returns the command that suits the nodes. SSH is proposed only for a plan with settings for it.

@@ -1,18 +1,28 @@
 #pragma once
 
 /// \file
-/// Declares the steps of `deploy`, `diff` and `undo` that an extension of these commands can reuse.
-/// A step that fails prints the error and sets the exit code.
+/// Declares the steps of `bundle`, `deploy`, `diff` and `undo` that an extension of these commands
+/// can reuse. A step that fails prints the error and sets the exit code.
 #include "cli/frame/commandcontext.h"
 #include "setup/run/deployment.h"
 
 namespace das {
 
+/// A plan that may be written, with its stored passwords and the jars that --fetch-jars has added.
+struct WritablePlan {
+    DeploymentInput input;
+    PackInspectionResults files; ///< All files that inspectPlan() has read.
+};
+
+/// Begins each command that writes the plan, and fails if an error blocks `use`. Jars are
+/// downloaded for the selected nodes of `baselinesOf`.
+std::optional<WritablePlan> loadPlanToWrite(PlanUse use,
+                                            QList<Baseline> (*baselinesOf)(const DeploymentInput &),
+                                            CommandContext &context);
+
 /// Returns the kind of run that --dry-run selects. Reports a usage error and returns
 /// std::nullopt if a dry run got an option that only a deployment uses.
 std::optional<DeploymentKind> deploymentOrDryRun(CommandContext &context);
-/// Returns true if each selected node has an installation folder in the plan.
-bool requireFolders(const DeploymentInput &input, CommandContext &context);
 
 /// Loads the plan of `diff` and its stored passwords.
 std::optional<DeploymentInput> loadPlanToCompare(CommandContext &context);

@@ -108,9 +108,11 @@ void checkKeystoreOfPlan(const RuleInput &input, Issues &issues)
 {
     if (!hasKeystoreFile(input.plan) || !input.packs.keystore)
         return;
+    const QString file =
+        Text::tr("The file is %1.").arg(input.plan.security.keystore.section(u'/', -1));
     for (const KeystoreProblem &problem : findProblems(input, *input.packs.keystore))
-        issues.add(kKeystoreSettingKey, problem.message, problem.consequence,
-                   manualFix(problem.fix));
+        issues.add(kKeystoreSettingKey, problem.message,
+                   (file + u' ' + problem.consequence).trimmed(), manualFix(problem.fix));
 }
 
 void checkKeyPairNotYetCreated(const RuleInput &input, Issues &issues)

@@ -267,7 +267,7 @@ private slots:
         QTest::newRow("product version differs from the plan")
             << sourceFolder << u"bin/version.txt"_s
             << QByteArray("WSO2 Data Analytics Server v3.1.0\n") << int(ExitUsage)
-            << QByteArray("wso2das-3.1.0");
+            << QByteArray("The product pack is WSO2 DAS 3.1.0");
     }
 
     void failed_bundle_command_leaves_no_output_files()

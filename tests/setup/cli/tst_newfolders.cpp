@@ -185,7 +185,7 @@ private slots:
             QVERIFY2(run.exitCode != ExitDone &&
                          QByteArray(run.out + run.err)
                              .simplified()
-                             .contains(script.toUtf8() + " has the line ends"),
+                             .contains("has the line ends of Windows in " + script.toUtf8()),
                      QByteArray(run.out + run.err).constData());
         QVERIFY(!QFileInfo::exists(m_pair->path(u"node1"_s)));
         QVERIFY(!QFileInfo::exists(m_pair->path(u"out/node1.zip"_s)));

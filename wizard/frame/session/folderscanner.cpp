@@ -1,11 +1,9 @@
 #include "frame/session/folderscanner.h"
 
-#include "base/plan/planpaths.h"
-#include "base/support/folderpaths.h"
 #include "frame/session/background.h"
 #include "frame/session/plansession.h"
 #include "frame/session/sessioninput.h"
-#include "setup/change/knownfiles.h"
+#include "setup/rules/inspection.h"
 
 #include <QFileInfo>
 #include <QStandardPaths>
@@ -30,17 +28,7 @@ FolderScanner::FolderScanner(PlanSession &session) : m_session(session)
 
 JarSearchPaths FolderScanner::pathsToScan() const
 {
-    const ClusterPlan &plan = m_session.plan();
-    JarSearchPaths searchPaths{{}, m_session.resolvePath(plan.source), {}};
-    for (const QString &jar : jarPathsInPlan(plan))
-        searchPaths.localPathByPlanPath.insert(jar, m_session.resolvePath(jar));
-    for (const NodePlan &node : plan.nodes) {
-        if (!node.currentConfigurationPath().isEmpty())
-            searchPaths.installationFolders.append(node.currentConfigurationPath());
-    }
-    searchPaths.installationFolders.sort();
-    searchPaths.installationFolders.removeDuplicates();
-    return searchPaths;
+    return folderAndJarPaths(m_session.plan(), m_session.filePath());
 }
 
 void FolderScanner::scheduleFolderScanIfNeeded()
@@ -61,18 +49,8 @@ void FolderScanner::startFolderAndJarScan()
     m_lastScannedPaths = pathsToScan();
     m_lastScannedProductId = m_session.plan().product;
     m_scanWatcher.setFuture({}); // Discard the result of an earlier scan that is still running.
-    m_scanWatcher.setFuture(runInBackground(
-        [searchPaths = *m_lastScannedPaths, input = deploymentInputFromSession(m_session)] {
-            PackInspectionResults results{.source = {},
-                                          .homes = inspectInstallationFolders(
-                                              searchPaths.installationFolders, input.plan.product),
-                                          .jars = scanForJars(searchPaths)};
-            for (const QString &folder : searchPaths.installationFolders)
-                results.realPathByFolder.insert(
-                    folder, realFolderPath(resolvePlanPath(folder, input.planFile)));
-            results.peers = findCopiedPeers(input, results.homes);
-            return results;
-        }));
+    m_scanWatcher.setFuture(runInBackground(inspectFoldersAndJars, *m_lastScannedPaths,
+                                            deploymentInputFromSession(m_session)));
 }
 
 } // namespace das

@@ -7,7 +7,8 @@
 namespace das {
 
 UndoTarget::UndoTarget(DeployPage &page, PlanSession &session, HostAccess &access)
-    : RunTarget(page, session, {u"undo"_s, PlanOutput::Undo, tr("Undo the last deployment")}),
+    : RunTarget(page, session,
+                {u"undo"_s, PlanOutput::Undo, PlanUse::Operation, tr("Undo the last deployment")}),
       m_access(access)
 {
 }

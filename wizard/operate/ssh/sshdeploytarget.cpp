@@ -40,9 +40,9 @@ void openLogOfFailure(const NodeProgress &node, QWidget *window)
 
 SshDeployTarget::SshDeployTarget(DeployPage &page, PlanSession &session, HostAccess &access,
                                  NodeCheck &nodeCheck)
-    : RunTarget(
-          page, session,
-          {u"rollout"_s, PlanOutput::Ssh, tr("Over SSH"), tr("Configure and start the nodes.")}),
+    : RunTarget(page, session,
+                {u"rollout"_s, PlanOutput::Ssh, PlanUse::Hosts, tr("Over SSH"),
+                 tr("Configure and start the nodes.")}),
       m_access(access),
       m_nodeCheck(nodeCheck),
       m_fields(new QWidget),
@@ -144,8 +144,7 @@ void SshDeployTarget::refresh()
     }
     // The dry run signs in to the databases too, so it waits to learn whether they refuse that.
     const ConnectionTests &tests = session().connectionTests();
-    if (!m_nodeCheck.needsDryRun() || !reasonImpossible().isEmpty() ||
-        countIssues(session().issues()).errors > 0 ||
+    if (!m_nodeCheck.needsDryRun() || !reasonImpossible().isEmpty() || blockingError() != nullptr ||
         !session().clusterKeys().reasonNotReady().isEmpty() ||
         tests.counts({kDatabaseProbeName}).runningCount > 0)
         return;

@@ -12,6 +12,7 @@
 #include "setup/output/bundle.h"
 #include "setup/review/changetexts.h"
 #include "setup/review/plannedchanges.h"
+#include "setup/rules/inspection.h"
 
 #include <QDateTime>
 #include <QDir>
@@ -23,7 +24,7 @@ namespace das {
 
 BundlesTarget::BundlesTarget(DeployPage &page, PlanSession &session)
     : DeployTarget(page, session,
-                   {u"bundles"_s, PlanOutput::Bundles, tr("Node bund&les"),
+                   {u"bundles"_s, PlanOutput::Bundles, PlanUse::Bundles, tr("Node bund&les"),
                     tr("One zip for each administrator.")})
 {
     addFields();
@@ -157,7 +158,9 @@ void BundlesTarget::start()
                 promise.setProgressValue(completedCount);
                 return !*isStopRequested;
             };
-            promise.addResult(writeBundles(input, path, progress, details));
+            promise.addResult(refuseErrors(input, PlanUse::Bundles).and_then([&] {
+                return writeBundles(input, path, progress, details);
+            }));
         }));
 }
 

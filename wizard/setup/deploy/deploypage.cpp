@@ -177,8 +177,8 @@ QString DeployPage::reasonNotReady() const
         return m_review->missingConfirmation();
     if (isDeployed() || needsNewReview())
         return {};
-    if (hasPlanErrors())
-        return tr("Fix this first: %1").arg(session().issues().first().message);
+    if (const Issue *error = m_target->blockingError())
+        return tr("Fix this first: %1").arg(error->message);
     if (const QString reason = session().clusterKeys().reasonNotReady(); !reason.isEmpty())
         return reason;
     if (const QString request = m_review->missing().fileRequest(); !request.isEmpty())
@@ -197,8 +197,9 @@ QString DeployPage::reasonNotReady() const
 
 void DeployPage::showReasonNotReady()
 {
-    if (phase() == DeployPhase::Ready && hasPlanErrors())
-        emit goToFieldRequested(session().issues().first().where);
+    if (const Issue *error = m_target->blockingError();
+        error != nullptr && phase() == DeployPhase::Ready)
+        emit goToFieldRequested(QString(error->where));
     else
         m_review->showObstacle(*m_target);
 }
@@ -632,7 +633,8 @@ DeployPhase DeployPage::phase() const
 bool DeployPage::isDeployed() const
 {
     return phase() == DeployPhase::Written ||
-           (phase() == DeployPhase::Ready && m_target->isAlreadyDeployed() && !hasPlanErrors());
+           (phase() == DeployPhase::Ready && m_target->isAlreadyDeployed() &&
+            m_target->blockingError() == nullptr);
 }
 
 bool DeployPage::opensFolder() const
@@ -644,11 +646,6 @@ bool DeployPage::needsNewReview() const
 {
     return (phase() == DeployPhase::Stopped || phase() == DeployPhase::Failed) &&
            !m_target->canResume();
-}
-
-bool DeployPage::hasPlanErrors() const
-{
-    return countIssues(session().issues()).errors > 0;
 }
 
 } // namespace das

@@ -94,7 +94,6 @@ private:
     bool opensFolder() const;
     /// Returns true if the last deployment has not succeeded, and cannot be resumed.
     bool needsNewReview() const;
-    bool hasPlanErrors() const;
     bool isUndoing() const { return !m_methods.contains(m_target); }
 
     PlannedChanges m_plannedChanges;

@@ -87,6 +87,14 @@ DeployTarget::DeployTarget(DeployPage &page, PlanSession &session,
 {
 }
 
+const Issue *DeployTarget::blockingError() const
+{
+    const QList<Issue> &issues = m_session.issues();
+    const auto error = std::ranges::find_if(
+        issues, [this](const Issue &issue) { return issue.blocks(m_methodDescription.use); });
+    return error == issues.end() ? nullptr : &*error;
+}
+
 PlanPage &DeployTarget::page() const
 {
     return m_page;

@@ -49,6 +49,7 @@ StepStatus statusWithProblems(const StepStatus &status, const QList<CheckRow> &p
 struct DeployMethodDescription {
     QString id; ///< An ID such as "bundles", which is used in object names and in the settings.
     PlanOutput output;
+    PlanUse use;
     QString title;
     QString explanation = {};
 };
@@ -81,6 +82,8 @@ public:
     DeployTarget(DeployPage &page, PlanSession &session, DeployMethodDescription methodDescription);
 
     const DeployMethodDescription &methodDescription() const { return m_methodDescription; }
+    /// Returns the first error of the plan that blocks this method, or nullptr.
+    const Issue *blockingError() const;
 
     /// Returns the widget with this deployment method's input fields, which is one line high. The
     /// page owns it. Returns nullptr if there are no such fields.

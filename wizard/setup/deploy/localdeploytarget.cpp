@@ -94,7 +94,7 @@ QString plannedFolderAction(const NodePlan &node, const Review &review)
 
 LocalDeployTarget::LocalDeployTarget(DeployPage &page, PlanSession &session)
     : RunTarget(page, session,
-                {u"homes"_s, PlanOutput::Folders, tr("&Into DAS_HOME folders"),
+                {u"homes"_s, PlanOutput::Folders, PlanUse::Folders, tr("&Into DAS_HOME folders"),
                  tr("Write to folders on this computer.")}),
       m_folders(new FolderChoice(DeployTarget::page(), session))
 {

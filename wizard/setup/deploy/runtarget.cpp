@@ -3,6 +3,7 @@
 #include "frame/session/deploymentstate.h"
 #include "frame/session/sessioninput.h"
 #include "setup/deploy/deploypage.h"
+#include "setup/rules/inspection.h"
 
 namespace das {
 
@@ -47,7 +48,11 @@ void RunTarget::startRun(const InteractiveRun &run, const Review &confirmedRevie
             return !needsConfirmation(review, confirmedReview) || askToConfirm(task, review);
         };
         reportProgressTo(task, callbacks);
-        task.postToGuiThread([this, result = run(task, input, callbacks)] {
+        // The files may have changed since the session has read them. An undo writes no plan.
+        const PlanUse use = methodDescription().use;
+        const Result<> valid = use == PlanUse::Operation ? Result<>() : refuseErrors(input, use);
+        task.postToGuiThread([this, result = valid ? run(task, input, callbacks)
+                                                   : resultOfLocalFailure(valid.error())] {
             m_interruptionMarker.end();
             emit session().deploymentState().nodesChanged();
             finish(result);
