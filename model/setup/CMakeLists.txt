@@ -151,6 +151,7 @@ das_add_model_library(review
 target_link_libraries(das_review PUBLIC das_plan das_profile das_change das_output das_script PRIVATE das_support das_pack das_rules das_records)
 
 das_add_model_library(run
+    bundlerun.cpp
     comparephase.cpp
     deployment.cpp
     deploymentrun.cpp

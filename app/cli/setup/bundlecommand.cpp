@@ -9,8 +9,7 @@
 #include "cli/setup/secretsource.h"
 #include "cli/setup/sharedsteps.h"
 #include "setup/output/bundle.h"
-#include "setup/review/bundlereview.h"
-#include "setup/services/trypasswords.h"
+#include "setup/run/bundlerun.h"
 
 #include <QDir>
 
@@ -21,19 +20,14 @@ namespace das {
 namespace {
 
 /// Prints the lines of the review that are not in `printedLines` yet, and adds them there.
-std::optional<BundleReview> printBundleReview(const DeploymentInput &input,
-                                              QStringList &printedLines, CommandContext &context)
+void printBundleReview(const BundleReview &bundles, QStringList &printedLines,
+                       const CommandContext &context)
 {
-    Result<BundleReview> bundles = reviewBundles(input, context.text(u"--out"_s));
-    if (!bundles) {
-        context.reportError(bundles.error());
-        return std::nullopt;
-    }
-    Review &review = bundles->review;
+    Review review = bundles.review;
     // The command asks for missing passwords next, so the summary need not name them.
     review.passwords.removeIf(std::mem_fn(&Password::comesFromUser));
     QStringList lines = review.summary();
-    if (review.earlierBundles && bundles->missingPasswords.names.isEmpty()) {
+    if (review.earlierBundles && bundles.missingPasswords.names.isEmpty()) {
         lines.prepend(review.describeBaselines());
         for (const auto &[id, node] : review.filesByNode.asKeyValueRange()) {
             QStringList names;
@@ -49,79 +43,16 @@ std::optional<BundleReview> printBundleReview(const DeploymentInput &input,
             context.printMessage(line);
     }
     printedLines += lines;
-    return *bundles;
 }
 
-/// Prints the review of the bundles, and asks about its risks and for the passwords that `input`
-/// lacks. Returns std::nullopt after an error, or if the user declines.
-std::optional<BundleReview> confirmBundles(DeploymentInput &input, CommandContext &context)
+/// Prints the paths of the bundles in `folder`, and what is left to do. `wasPlanUsedBefore` is true
+/// if the plan had an output before.
+void printCreatedBundles(const BundleResult &result, const QString &folder, bool wasPlanUsedBefore,
+                         const CommandContext &context)
 {
-    QStringList printedLines;
-    const std::optional<BundleReview> bundles = printBundleReview(input, printedLines, context);
-    if (bundles && bundles->review.hasRefusedNodes())
-        context.exitCode = ExitUsage;
-    if (!bundles || context.exitCode != ExitDone || !acceptRisks(bundles->review.risks, context))
-        return std::nullopt;
-
-    const Result<Secrets> passwords =
-        requestPasswords(bundles->missingPasswords, input, true, context);
-    if (!passwords) {
-        context.reportError(ExitUsage, passwords.error());
-        return std::nullopt;
-    }
-    addRequestedPasswords(input, bundles->missingPasswords, *passwords);
-    return passwords->isEmpty() ? bundles : printBundleReview(input, printedLines, context);
-}
-
-/// Returns the failed tests that speak against replacing the earlier bundles in `folder`, if it has
-/// any. A new password is tried now, unless a test has done so.
-QStringList failuresAgainstReplacing(const QDir &folder, const DeploymentInput &input,
-                                     const Review &review, const Readiness &readiness)
-{
-    if (std::ranges::none_of(input.plan.nodes, [&folder](const NodePlan &node) {
-            return folder.exists(node.id + u".zip"_s);
-        }))
-        return {};
-    return readiness.describeFailedTests() +
-           tryUntestedPasswords(review.changedPasswordNames,
-                                {input.plan, input.profile, input.secrets}, readiness);
-}
-
-void runBundle(CommandContext &context)
-{
-    std::optional<WritablePlan> plan = loadPlanToWrite(PlanUse::Bundles, bundleBaselines, context);
-    if (!plan)
-        return;
-    DeploymentInput *input = &plan->input;
-    const std::optional<PackInspectionResults> packs =
-        inspectBaselines(bundleBaselines(*input), *input, context, plan->files);
-    if (!packs)
-        return;
-    printPackWarnings(*input, *packs, context);
-    const bool wasPlanUsedBefore = input->plan.security.adminPasswordExists;
-    const std::optional<BundleReview> bundles = confirmBundles(*input, context);
-    if (!bundles)
-        return;
-
-    const Readiness readiness =
-        rememberedReadiness(*input, packsBehindBundles(input->plan, *packs));
-    const QString folder = context.text(u"--out"_s);
-    const QStringList failures =
-        failuresAgainstReplacing(folder, *input, bundles->review, readiness);
-    if (!acceptFailedTests(failures, context))
-        return;
-    const RunbookDetails details = bundles->runbookDetails(readiness, !failures.isEmpty());
-    const Interruption interruption;
-    const auto shouldContinue = [&](int /*doneCount*/) { return !interruption.isStopRequested(); };
-    const Result<QStringList> paths = writeBundles(*input, folder, shouldContinue, details);
-    if (!paths && interruption.isStopRequested())
-        return context.reportError(ExitFailure, paths.error());
-    if (!paths)
-        return context.reportError(paths.error());
-    context.printWrittenPaths(*paths);
-    recordAdminPasswordInPlan(context);
-    replaceSavedPasswords(*input, context);
-    for (const QString &warning : bundles->secretWarnings)
+    const DeploymentInput &input = result.input;
+    const Readiness &readiness = result.details.readiness;
+    for (const QString &warning : result.review.secretWarnings)
         context.printMessage(warning);
     context.printMessage(
         (readiness.lacksDriver()
@@ -129,17 +60,76 @@ void runBundle(CommandContext &context)
                         "not start yet. Open this page in a browser to continue: %1")
              : Text::tr("The bundles were created. Open this page in a browser to continue: %1"))
             .arg(QDir(folder).filePath(u"cluster/"_s + kRunbookFileName)));
-    if (const RemainingWork work = remainingWork(*input->profile, input->plan, details);
+    if (const RemainingWork work = remainingWork(*input.profile, input.plan, result.details);
         !work.isNewCluster()) {
-        for (const QString &line : describeHandover(input->plan, work))
+        for (const QString &line : describeHandover(input.plan, work))
             context.printMessage(line);
-    } else if (wasPlanUsedBefore && !bundles->review.earlierBundles) {
+    } else if (wasPlanUsedBefore && !result.review.review.earlierBundles) {
         context.printMessage(
             Text::tr("%1 had no earlier bundles of this plan, so nothing was compared. To name a "
                      "change and its steps, use the folder of the last set.")
                 .arg(folder));
     }
     printOpenRows(readiness, context);
+}
+
+/// Calls createBundles(), asks its questions on the terminal, and stops it on Ctrl-C.
+Result<BundleResult> createBundlesOnTerminal(const DeploymentInput &input,
+                                             const PackInspectionResults &packs,
+                                             CommandContext &context)
+{
+    QStringList printedLines;
+    const BundleRequest request{
+        .folder = context.text(u"--out"_s),
+        .assessReadiness =
+            [&packs](const DeploymentInput &complete) {
+                return rememberedReadiness(complete, packsBehindBundles(complete.plan, packs));
+            },
+        .reportReview =
+            [&](const BundleReview &review) { printBundleReview(review, printedLines, context); }};
+    const Interruption interruption;
+    return createBundles(
+        input, request,
+        {.requestPasswords =
+             [&](const PasswordRequest &passwords) {
+                 return requestPasswords(passwords, input, true, context);
+             },
+         .acceptRisks =
+             [&context](const QList<Risk> &risks) { return acceptRisks(risks, context); },
+         .acceptFailedTests =
+             [&context](const QStringList &tests) { return acceptFailedTests(tests, context); },
+         .stopRequest =
+             [&interruption] {
+                 return interruption.isStopRequested() ? StopRequest::Now : StopRequest::None;
+             }});
+}
+
+void runBundle(CommandContext &context)
+{
+    const std::optional<WritablePlan> plan =
+        loadPlanToWrite(PlanUse::Bundles, bundleBaselines, context);
+    if (!plan)
+        return;
+    const DeploymentInput &input = plan->input;
+    const std::optional<PackInspectionResults> packs =
+        inspectBaselines(bundleBaselines(input), input, context, plan->files);
+    if (!packs)
+        return;
+    printPackWarnings(input, *packs, context);
+    const Result<BundleResult> result = createBundlesOnTerminal(input, *packs, context);
+    if (!result)
+        return context.reportError(result.error());
+    if (result->status == DeploymentResult::Status::Stopped)
+        return context.reportError(ExitFailure, {Text::tr("stopped; nothing was changed")});
+    if (result->status == DeploymentResult::Status::Declined) {
+        context.exitCode = ExitUsage; // The review or the question has given the reason.
+        return;
+    }
+    context.printWrittenPaths(result->paths);
+    recordAdminPasswordInPlan(context);
+    replaceSavedPasswords(result->input, context);
+    printCreatedBundles(*result, context.text(u"--out"_s), input.plan.security.adminPasswordExists,
+                        context);
 }
 
 } // namespace

@@ -1,16 +1,17 @@
 #include "setup/deploy/bundlestarget.h"
 
 #include "base/support/fileio.h"
-#include "frame/session/background.h"
 #include "frame/session/connectiontests.h"
 #include "frame/session/homepath.h"
 #include "frame/session/sessioninput.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/fieldhelp.h"
 #include "setup/change/changecalculator.h"
+#include "setup/deploy/deploypage.h"
 #include "setup/deploy/folderfield.h"
 #include "setup/output/bundle.h"
 #include "setup/review/changetexts.h"
+#include "setup/review/interactiverun.h"
 #include "setup/review/plannedchanges.h"
 #include "setup/rules/inspection.h"
 
@@ -25,13 +26,10 @@ namespace das {
 BundlesTarget::BundlesTarget(DeployPage &page, PlanSession &session)
     : DeployTarget(page, session,
                    {u"bundles"_s, PlanOutput::Bundles, PlanUse::Bundles, tr("Node bund&les"),
-                    tr("One zip for each administrator.")})
+                    tr("One zip for each administrator.")}),
+      m_tasks(session, &page)
 {
     addFields();
-    connect(&m_writeWatcher, &QFutureWatcherBase::progressValueChanged, this,
-            &DeployTarget::progressChanged);
-    connect(&m_writeWatcher, &QFutureWatcherBase::finished, this,
-            [this] { finishWriting(m_writeWatcher.result()); });
 }
 
 Suitability BundlesTarget::suitability() const
@@ -146,22 +144,29 @@ void BundlesTarget::start()
         rememberBundleFolder(session().filePath(), m_prefilledOutputFolder);
     }
     m_secretWarnings = rowsForSecretWarnings();
-    const Readiness readiness = session().connectionTests().readiness(packs());
-    m_runbookDetails =
-        changes().details().runbookDetails(readiness, !readiness.describeFailedTests().isEmpty());
-    *m_isStopRequested = false;
-    m_writeWatcher.setFuture(runInBackground(
-        [input = deploymentInputFromSession(session()), path = folder(), details = m_runbookDetails,
-         isStopRequested = m_isStopRequested](QPromise<Result<QStringList>> &promise) {
-            promise.setProgressRange(0, int(input.plan.nodes.size()));
-            const auto progress = [&](int completedCount) {
-                promise.setProgressValue(completedCount);
-                return !*isStopRequested;
-            };
-            promise.addResult(refuseErrors(input, PlanUse::Bundles).and_then([&] {
-                return writeBundles(input, path, progress, details);
-            }));
-        }));
+    m_isStopRequested = false;
+    m_tasks.start([this, input = deploymentInputFromSession(session()), path = folder(),
+                   review = changes().details(),
+                   known = RunRequest{.readiness = session().connectionTests().readiness(packs())}](
+                      ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/) {
+        const BundleRequest request{
+            .folder = path,
+            .assessReadiness =
+                [&known](const DeploymentInput & /*input*/) { return known.readiness; },
+            .confirmedReview = review,
+            .reportProgress =
+                [this, &task](int count) {
+                    task.postToGuiThread([this, count] { emit progressChanged(count); });
+                }};
+        const RunCallbacks callbacks{.stopRequest = [this, &task] {
+            return m_isStopRequested || task.isCancelled() ? StopRequest::Now : StopRequest::None;
+        }};
+        // The files may have changed since the session has read them.
+        const Result<BundleResult> bundles = refuseErrors(input, PlanUse::Bundles).and_then([&] {
+            return createBundles(input, request, withDialogs(callbacks, task, input.plan, known));
+        });
+        task.postToGuiThread([this, bundles] { finishWriting(bundles); });
+    });
 }
 
 QString BundlesTarget::progressHeadline(int completedCount) const
@@ -234,27 +239,27 @@ bool BundlesTarget::isFolderOfOtherPlan() const
     return belongsToOtherPlan(folder(), deploymentInputFromSession(session()));
 }
 
-void BundlesTarget::finishWriting(const Result<QStringList> &paths)
+void BundlesTarget::finishWriting(const Result<BundleResult> &bundles)
 {
-    if (paths)
-        return emit finished(DeployPhase::Written, resultForBundles(*paths));
-    if (*m_isStopRequested)
+    if (bundles && bundles->status == DeploymentResult::Status::Done)
+        return emit finished(DeployPhase::Written, resultForBundles(*bundles));
+    if (bundles)
         return emit finished(DeployPhase::Stopped, {tr("Stopped. Nothing was created"),
                                                     tr("The folder has not changed.")});
     emit finished(DeployPhase::Failed,
                   {.headline = tr("The bundles were not created"),
-                   .problems = {{u"cause"_s, CheckRow::State::Error, paths.error().text()}},
+                   .problems = {{u"cause"_s, CheckRow::State::Error, bundles.error().text()}},
                    .hasFailed = true});
 }
 
-DeployResult BundlesTarget::resultForBundles(const QStringList &paths) const
+DeployResult BundlesTarget::resultForBundles(const BundleResult &bundles) const
 {
     QStringList sentences{tr("In %1. They contain passwords, so send them over a secure channel.")
                               .arg(withTildeForHome(folder()))};
-    if (std::ranges::any_of(paths,
+    if (std::ranges::any_of(bundles.paths,
                             [](const QString &path) { return path.endsWith(kBackupCopySuffix); }))
         sentences.append(tr("Replaced files are kept, with ~ at the end of their names."));
-    const RemainingWork work = remainingWork(*session().profile(), plan(), m_runbookDetails);
+    const RemainingWork work = remainingWork(*session().profile(), plan(), bundles.details);
     DeployResult result{tr("%n bundles are ready to hand over", nullptr, count()),
                         sentences.join(u' ')};
     if (const auto changeCount = int(work.change.describe().size());

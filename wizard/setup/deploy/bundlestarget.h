@@ -1,10 +1,10 @@
 #pragma once
 
+#include "frame/page/clustertasks.h"
 #include "setup/deploy/deploytarget.h"
-#include "setup/output/runbook.h"
+#include "setup/run/bundlerun.h"
 
 #include <QFileInfo>
-#include <QFutureWatcher>
 
 #include <atomic>
 
@@ -19,7 +19,6 @@ class BundlesTarget : public DeployTarget {
 
 public:
     BundlesTarget(DeployPage &page, PlanSession &session);
-    ~BundlesTarget() override { *m_isStopRequested = true; }
 
     QWidget *fields() override { return m_fields; }
     Suitability suitability() const override;
@@ -34,7 +33,7 @@ public:
     QString nextButtonText(bool hasFailedTests) const override;
     void confirm(const std::function<void(bool)> &answer) override;
     void start() override;
-    void stop() override { *m_isStopRequested = true; }
+    void stop() override { m_isStopRequested = true; }
     QString progressHeadline(int completedCount) const override;
     int count() const override { return int(plan().nodes.size()); }
     QString folder() const override;
@@ -46,20 +45,18 @@ private:
     QFileInfoList existingBundles() const;
     QList<CheckRow> rowsForSecretWarnings() const;
     bool isFolderOfOtherPlan() const;
-    void finishWriting(const Result<QStringList> &paths);
-    DeployResult resultForBundles(const QStringList &paths) const;
+    void finishWriting(const Result<BundleResult> &bundles);
+    DeployResult resultForBundles(const BundleResult &bundles) const;
 
-    QFutureWatcher<Result<QStringList>> m_writeWatcher;
-    /// The worker thread shares this flag, because it can outlive this object.
-    std::shared_ptr<std::atomic_bool> m_isStopRequested = std::make_shared<std::atomic_bool>();
+    std::atomic_bool m_isStopRequested = false;
     QWidget *m_fields = new QWidget;
     QLineEdit *m_folder = nullptr;
-    /// The warnings about the last bundles, and what their runbook was told.
-    QList<CheckRow> m_secretWarnings;
-    RunbookDetails m_runbookDetails;
+    QList<CheckRow> m_secretWarnings; ///< The warnings about the last bundles.
     /// The output folder that was last filled in automatically. If the folder field has a different
     /// text, the user has changed it.
     QString m_prefilledOutputFolder;
+    /// This member is declared last so that its worker thread ends before the others are destroyed.
+    ClusterTasks m_tasks;
 };
 
 } // namespace das
