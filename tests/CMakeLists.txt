@@ -503,6 +503,7 @@ das_add_test(operate_slow_tests operate/wizard/tst_reviewlayout variants)
 das_add_test(operate_slow_tests operate/wizard/tst_sshdeploytarget variants)
 das_add_test(operate_slow_tests operate/wizard/tst_translatedpages variants)
 das_add_test(operate_slow_tests project/tst_othershells variants)
+das_add_test(operate_slow_tests project/tst_storeddata variants)
 
 # These tests need the product's ports to be free. The second group opens them, in a network of its own if it may create one.
 set(port_users tst_probecommand tst_probecommand_quick tst_sandbox tst_sandbox_quick tst_sandboxwindow tst_passwordleaks)
