@@ -46,6 +46,7 @@ add_library(das_testpacks STATIC
     support/hostilevalues.cpp
     support/knownpacks.cpp
     support/packzip.cpp
+    support/planmistakes.cpp
     support/randomplans.cpp
     support/samplehomes.cpp
     support/samplekeystores.cpp
@@ -502,6 +503,7 @@ das_add_test(operate_slow_tests operate/wizard/tst_reviewedfiles variants)
 das_add_test(operate_slow_tests operate/wizard/tst_reviewlayout variants)
 das_add_test(operate_slow_tests operate/wizard/tst_sshdeploytarget variants)
 das_add_test(operate_slow_tests operate/wizard/tst_translatedpages variants)
+das_add_test(operate_slow_tests project/tst_onegate variants)
 das_add_test(operate_slow_tests project/tst_othershells variants)
 das_add_test(operate_slow_tests project/tst_storeddata variants)
 

@@ -4,6 +4,7 @@
 #include "setup/rules/validate.h"
 #include "support/fakepack.h"
 #include "support/guideplan.h"
+#include "support/rulerows.h"
 #include "support/samplekeystores.h"
 #include "support/testmain.h"
 
@@ -505,5 +506,4 @@ const test::Registration<TestPackRules> registration;
 
 } // namespace das::tst_packrules
 
-#include "support/rulerows.h"
 #include "tst_packrules.moc"
