@@ -163,9 +163,8 @@ threads() {
     ctest --preset tsan -j "$(nproc)" -L threads
 }
 
-# Lints only the sources of the last three commits, because linting all sources takes longer than all other steps together.
-# To lint everything, run packaging/tidy.sh without arguments.
-lint() { sh packaging/tidy.sh HEAD~3; }
+lint() { sh packaging/lint.sh; }
+analyzer() { sh packaging/lint.sh --analyzer; }
 
 # run STEP...: runs the steps, and prints the cost of each. The CPU time lacks the processes that a step has detached.
 run() {

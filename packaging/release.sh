@@ -4,7 +4,7 @@
 # Usage: sh packaging/release.sh
 set -eu
 cd "$(dirname "$0")/.."
-sh packaging/check.sh long shuffled non_unity sanitizers threads fuzz readme hostile
+sh packaging/check.sh long shuffled non_unity analyzer sanitizers threads fuzz readme hostile
 sh packaging/check.sh packages installation portable pictures servers years more_clusters reproducible
 
 sh packaging/translations.sh
