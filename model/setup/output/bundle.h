@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Creates the node bundles, one zip for each node, and the folder cluster/ with the runbook. The
-/// command `das-setup bundle` and the wizard call writeBundles().
+/// Creates the node bundles, one zip for each node, and the folder cluster/ with the runbook. It is
+/// the last phase of createBundles(), in run/bundlerun.h.
 
 #include "base/pack/packinspection.h"
 #include "base/plan/clusterplan.h"
