@@ -14747,7 +14747,7 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
-    <name>das::DeployTargets</name>
+    <name>das::DeployMethodChooser</name>
     <message>
         <source>Way to deploy</source>
         <translation>طريقة النشر</translation>

@@ -14467,7 +14467,7 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     </message>
 </context>
 <context>
-    <name>das::DeployTargets</name>
+    <name>das::DeployMethodChooser</name>
     <message>
         <source>Way to deploy</source>
         <translation>Art der Bereitstellung</translation>

@@ -14467,7 +14467,7 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     </message>
 </context>
 <context>
-    <name>das::DeployTargets</name>
+    <name>das::DeployMethodChooser</name>
     <message>
         <source>Way to deploy</source>
         <translation>Forma de desplegar</translation>

@@ -14467,7 +14467,7 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
 </context>
 <context>
-    <name>das::DeployTargets</name>
+    <name>das::DeployMethodChooser</name>
     <message>
         <source>Way to deploy</source>
         <translation>Forma de implantar</translation>

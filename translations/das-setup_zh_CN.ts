@@ -14397,7 +14397,7 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
-    <name>das::DeployTargets</name>
+    <name>das::DeployMethodChooser</name>
     <message>
         <source>Way to deploy</source>
         <translation>部署方式</translation>

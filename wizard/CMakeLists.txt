@@ -117,7 +117,7 @@ add_library(das_wizard_setup STATIC
     setup/deploy/deployrisks.cpp
     setup/deploy/deployrun.cpp
     setup/deploy/deploytarget.cpp
-    setup/deploy/deploytargets.cpp
+    setup/deploy/deploymethodchooser.cpp
     setup/deploy/deviationlist.cpp
     setup/deploy/folderchoice.cpp
     setup/deploy/folderfield.cpp
@@ -156,21 +156,21 @@ add_library(das_wizard_setup STATIC
     setup/product/patternpicture.cpp
     setup/product/productchoice.cpp
     setup/product/productpage.cpp
-    setup/review/changesview.cpp
-    setup/review/changetexts.cpp
-    setup/review/changetree.cpp
-    setup/review/changetreemodel.cpp
-    setup/review/consequencesview.cpp
-    setup/review/diffview.cpp
-    setup/review/interactiverun.cpp
-    setup/review/lossbox.cpp
-    setup/review/passwordchange.cpp
-    setup/review/plannedchanges.cpp
-    setup/review/reviewdiffs.cpp
-    setup/review/reviewtabs.cpp
-    setup/review/reviewview.cpp
-    setup/review/summaryview.cpp
-    setup/review/worddiff.cpp
+    setup/changes/changesview.cpp
+    setup/changes/changetexts.cpp
+    setup/changes/changetree.cpp
+    setup/changes/changetreemodel.cpp
+    setup/changes/consequencesview.cpp
+    setup/changes/diffview.cpp
+    setup/changes/interactiverun.cpp
+    setup/changes/lossbox.cpp
+    setup/changes/passwordchange.cpp
+    setup/changes/plannedchanges.cpp
+    setup/changes/reviewdiffs.cpp
+    setup/changes/reviewtabs.cpp
+    setup/changes/reviewview.cpp
+    setup/changes/summaryview.cpp
+    setup/changes/worddiff.cpp
     setup/security/keypairrows.cpp
     setup/security/savedpasswordchange.cpp
     setup/security/securitypage.cpp

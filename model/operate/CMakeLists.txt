@@ -35,7 +35,7 @@ das_add_model_library(import
     peercomparison.cpp
     remainingchanges.cpp
     remoteimport.cpp
-    storedplans.cpp
+    planfromnodes.cpp
 )
 target_link_libraries(das_import
     PUBLIC das_support das_plan das_profile das_pack das_change das_ssh das_records
@@ -53,7 +53,7 @@ das_add_model_library(status
     diagnosismarks.cpp
     errorchecks.cpp
     eventclient.cpp
-    hostchecks.cpp
+    hosthealth.cpp
     hostclient.cpp
     hostscript.cpp
     indexchecks.cpp

@@ -1,5 +1,5 @@
 das_add_model_library(keys
-    clusterkey.cpp
+    plankeystore.cpp
     keypair.cpp
 )
 target_link_libraries(das_keys PUBLIC das_support das_plan das_pack)

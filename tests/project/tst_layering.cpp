@@ -24,7 +24,7 @@ const QStringList kModelLayers =
 /// The folders of wizard/, from the lowest layer to the highest.
 const QStringList kWizardLayers =
     u"frame/look frame/session frame/steps frame/widgets frame/connections frame/page frame/window "
-    "setup/product setup/diagram setup/review setup/deploy setup/nodes setup/databases "
+    "setup/product setup/diagram setup/changes setup/deploy setup/nodes setup/databases "
     "setup/eventstore setup/deploymentsync setup/security setup/window operate/steps operate/ssh "
     "operate/import operate/cluster operate/history operate/window"_s.split(u' ');
 

@@ -3,7 +3,7 @@
 #include "frame/page/dialogs.h"
 #include "frame/session/plansession.h"
 #include "frame/window/setupwizard.h"
-#include "setup/review/reviewtabs.h"
+#include "setup/changes/reviewtabs.h"
 #include "support/testedwindow.h"
 
 #include <QString>

@@ -4,7 +4,7 @@
 #include "operate/status/agreementchecks.h"
 #include "operate/status/causes.h"
 #include "operate/status/clusterverdict.h"
-#include "operate/status/hostchecks.h"
+#include "operate/status/hosthealth.h"
 #include "operate/status/indexgap.h"
 #include "operate/status/logging.h"
 #include "operate/status/servicechecks.h"

@@ -105,7 +105,8 @@ Result<> addCertificateToTruststore(const ProductProfile &profile, const PackSou
 /// Fails if the node has an encrypted vault that `key` could not open in place of the node's
 /// keystore. The vault needs the same key, alias and password (facts: vault, new key).
 Result<> checkVaultKeyIsUnchanged(const ProductProfile &profile, const PackSource &pack,
-                                  PackFiles &files, const ClusterKey &key, const QString &password)
+                                  PackFiles &files, const PlanKeystore &key,
+                                  const QString &password)
 {
     if (!isVaultEncrypted(profile, files))
         return {};
@@ -178,7 +179,7 @@ QString reasonToKeepKey(const ProductProfile &profile, const ClusterPlan &plan,
 }
 
 Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
-                          const ClusterKey &key, const Password &password, ChangeSet &changes)
+                          const PlanKeystore &key, const Password &password, ChangeSet &changes)
 {
     const QString path = relativeKeystorePath(profile, kInstalledKeystoreLocation);
     const Result<std::optional<PackFile>> installed = pack.read(path);

@@ -9,7 +9,7 @@
 #include "base/profile/templatevariables.h"
 #include "setup/change/changeset.h"
 #include "setup/change/nodefiles.h"
-#include "setup/keys/clusterkey.h"
+#include "setup/keys/plankeystore.h"
 
 namespace das {
 
@@ -36,6 +36,6 @@ QString reasonToKeepKey(const ProductProfile &profile, const ClusterPlan &plan,
 /// Fails if a file of the node cannot be read, or if Secure Vault has encrypted its passwords with
 /// another key (facts: vault, new key).
 Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
-                          const ClusterKey &key, const Password &password, ChangeSet &changes);
+                          const PlanKeystore &key, const Password &password, ChangeSet &changes);
 
 } // namespace das

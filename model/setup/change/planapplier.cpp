@@ -323,7 +323,7 @@ Result<> PlanApplier::setPasswords(const Passwords &passwords)
             return failAtPlanSetting(planKeyForPassword(name), checked.error());
     }
     m_passwords = passwords;
-    m_clusterKey.reset();
+    m_planKeystore.reset();
     m_keystoreChanges.reset();
     m_templateVariableBuilder.emplace(m_profile, m_plan, textsForFiles(passwords),
                                       *m_installedSettings);
@@ -385,17 +385,17 @@ Result<> PlanApplier::prepareKeystoreEdits(TemplateVariables &templateVariables)
 {
     if (!hasKeystoreFile(m_plan) || m_origin.keepsKey)
         return {};
-    if (!m_clusterKey) {
+    if (!m_planKeystore) {
         const Password password = findPassword(m_passwords, kKeystorePasswordName);
-        Result<ClusterKey> key = readClusterKey(m_plan, password.value.value_or(QString()));
+        Result<PlanKeystore> key = readPlanKeystore(m_plan, password.value.value_or(QString()));
         if (!key)
             return std::unexpected(key.error());
-        m_clusterKey = std::move(*key);
+        m_planKeystore = std::move(*key);
     }
     templateVariables.flags[u"keystore.isPlanned"_s] =
-        m_clusterKey->inspection.certificate.has_value();
+        m_planKeystore->inspection.certificate.has_value();
     templateVariables.texts[u"keystore.location"_s] = kInstalledKeystoreLocation;
-    templateVariables.texts[u"keystore.alias"_s] = m_clusterKey->inspection.alias;
+    templateVariables.texts[u"keystore.alias"_s] = m_planKeystore->inspection.alias;
     return {};
 }
 
@@ -480,13 +480,13 @@ Result<> PlanApplier::addKeystoreChanges(ChangeSet &changes)
 {
     if (m_plan.security.keystore == kNewKeystorePathPlaceholder)
         changes.refusalReason = Text::tr("The cluster's key pair is not created yet");
-    if (!m_clusterKey)
+    if (!m_planKeystore)
         return {};
     if (!m_keystoreChanges) {
         ChangeSet keystoreChanges;
         const Password password = findPassword(m_passwords, kKeystorePasswordName);
         if (Result<> addResult =
-                addKeystoreFiles(m_profile, m_pack, *m_clusterKey, password, keystoreChanges);
+                addKeystoreFiles(m_profile, m_pack, *m_planKeystore, password, keystoreChanges);
             !addResult)
             return addResult;
         m_keystoreChanges = std::move(keystoreChanges);

@@ -94,7 +94,7 @@ private:
     QMap<QString, CachedConfigFile> m_fileCacheByPath;
     /// The jars to copy. They are read only once, because every node gets the same jars.
     std::optional<QList<FileChange>> m_jarsToCopy;
-    std::optional<ClusterKey> m_clusterKey; ///< Caches the plan's keystore after its first use.
+    std::optional<PlanKeystore> m_planKeystore; ///< Caches the plan's keystore after its first use.
     /// Caches the changes to the keystore and the truststore, which are the same for all nodes.
     std::optional<ChangeSet> m_keystoreChanges;
     /// Caches the results of isKeystoreEditApplicable(), keyed by the ID of the edit rule.

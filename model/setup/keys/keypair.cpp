@@ -5,7 +5,7 @@
 #include "base/support/log.h"
 #include "base/support/shellquote.h"
 #include "base/support/text.h"
-#include "setup/keys/clusterkey.h"
+#include "setup/keys/plankeystore.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -154,7 +154,7 @@ Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &plan
         return task.logged(generateKeystore(validCertificateNames(plan), password)
                                .and_then(saveKeystoreNextToPlan));
     }
-    const Result<ClusterKey> key = readClusterKey(plan, password);
+    const Result<PlanKeystore> key = readPlanKeystore(plan, password);
     if (!key)
         return std::unexpected(key.error());
     Result<QByteArray> keystore =

@@ -53,8 +53,8 @@ struct KeyPair {
 /// replaced. Renewing a certificate keeps its host names and adds the plan's new host names.
 ///
 /// The function runs keytool, and blocks for a few seconds. It fails if keytool is missing, if
-/// readClusterKey() fails, or if a file cannot be written. It also fails if it is asked to renew a
-/// certificate that is not self-signed. A failure leaves the existing keystore unchanged.
+/// readPlanKeystore() fails, or if a file cannot be written. It also fails if it is asked to renew
+/// a certificate that is not self-signed. A failure leaves the existing keystore unchanged.
 Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &planFile,
                                     const QString &password, CertificateRenewal renewal);
 

@@ -496,6 +496,19 @@ void checkNewNodeLacksTemplate(const RuleInput &input, Issues &issues)
     }
 }
 
+void checkJavaFolders(const RuleInput &input, Issues &issues)
+{
+    const auto check = [&issues](const QString &planKey, const QString &folder) {
+        if (!folder.trimmed().isEmpty() && !folder.trimmed().startsWith(u'/'))
+            issues.add(planKey, Text::tr("The Java folder \"%1\" is not a full path").arg(folder),
+                       Text::tr("The server is started from another folder."),
+                       manualFix(Text::tr("Enter the folder on the host that contains bin/java")));
+    };
+    check(u"cluster/javaHome"_s, input.plan.cluster.javaHome);
+    for (qsizetype i = 0; i < input.plan.nodes.size(); ++i)
+        check(nodePlanKey(i, "javaHome"_L1), input.plan.nodes[i].javaHome);
+}
+
 constexpr Rule kNodeRules[] = {
     {"node.id.invalid", Severity::Error, checkEachNode<checkInvalidNodeId>,
      "clustering, node names", kBlocksAll},
@@ -523,6 +536,8 @@ constexpr Rule kNodeRules[] = {
      "launcher, installation folder", kBlocksAll},
     {"node.home.blank", Severity::Error, checkEachNode<checkSpacesInInstallationFolder>,
      "launcher, installation folder", kBlocksAll},
+    {"java.home.not-absolute", Severity::Error, checkJavaFolders, "launcher, java_home",
+     kBlocksAll},
     {"node.folder.shared", Severity::Error, checkOverlappingLocalFolders, "launcher, process id",
      kBlocksWriting},
     {"node.heap-size.invalid", Severity::Error, checkEachNode<checkInvalidHeapSize>,

@@ -38,25 +38,10 @@ void checkTimeout(const RuleInput &input, Issues &issues)
                     [](ClusterPlan &plan) { plan.ssh.timeoutSeconds = SshPlan().timeoutSeconds; }});
 }
 
-void checkJavaFolders(const RuleInput &input, Issues &issues)
-{
-    const auto check = [&issues](const QString &planKey, const QString &folder) {
-        if (!folder.trimmed().isEmpty() && !folder.trimmed().startsWith(u'/'))
-            issues.add(planKey, Text::tr("The Java folder \"%1\" is not a full path").arg(folder),
-                       Text::tr("The server is started from another folder."),
-                       manualFix(Text::tr("Enter the folder on the host that contains bin/java")));
-    };
-    check(u"cluster/javaHome"_s, input.plan.cluster.javaHome);
-    for (qsizetype i = 0; i < input.plan.nodes.size(); ++i)
-        check(nodePlanKey(i, "javaHome"_L1), input.plan.nodes[i].javaHome);
-}
-
 constexpr Rule kSshRules[] = {
     {"ssh.port.range", Severity::Error, checkSshPort, "launcher, ssh settings", kBlocksAll},
     {"ssh.name.invalid", Severity::Error, checkSshValues, "launcher, ssh settings", kBlocksAll},
     {"ssh.timeout.range", Severity::Error, checkTimeout, "launcher, ssh settings", kBlocksAll},
-    {"java.home.not-absolute", Severity::Error, checkJavaFolders, "launcher, java_home",
-     kBlocksAll},
 };
 
 } // namespace

@@ -5,7 +5,7 @@
 #include "cli/frame/cli.h"
 #include "cli/frame/waitreporter.h"
 #include "operate/status/clustermonitor.h"
-#include "operate/status/hostchecks.h"
+#include "operate/status/hosthealth.h"
 #include "support/clirun.h"
 #include "support/logcluster.h"
 #include "support/standinserver.h"

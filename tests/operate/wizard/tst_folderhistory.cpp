@@ -1,6 +1,6 @@
 #include "base/support/fileio.h"
-#include "setup/review/changesview.h"
-#include "setup/review/diffview.h"
+#include "setup/changes/changesview.h"
+#include "setup/changes/diffview.h"
 #include "support/localdeploymentfixture.h"
 #include "support/resultmacros.h"
 #include "support/rundialogs.h"

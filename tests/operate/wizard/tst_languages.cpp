@@ -3,7 +3,7 @@
 #include "frame/look/appstyle.h"
 #include "frame/page/planpage.h"
 #include "frame/window/wizardwindow.h"
-#include "setup/review/diffview.h"
+#include "setup/changes/diffview.h"
 #include "support/pagewalker.h"
 #include "support/pseudolocale.h"
 #include "support/testmain.h"

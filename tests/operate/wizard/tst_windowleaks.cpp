@@ -2,7 +2,7 @@
 #include "frame/page/planpage.h"
 #include "frame/session/background.h"
 #include "frame/widgets/passwordfield.h"
-#include "setup/review/plannedchanges.h"
+#include "setup/changes/plannedchanges.h"
 #include "support/clirun.h"
 #include "support/keyringsession.h"
 #include "support/leakhunt.h"

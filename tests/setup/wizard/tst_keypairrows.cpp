@@ -4,7 +4,7 @@
 #include "frame/session/clusterkeys.h"
 #include "frame/session/generatedpasswords.h"
 #include "frame/session/startplan.h"
-#include "setup/review/plannedchanges.h"
+#include "setup/changes/plannedchanges.h"
 #include "setup/security/securitypage.h"
 #include "support/pagetest.h"
 #include "support/resultmacros.h"

@@ -7,7 +7,7 @@
 #include "frame/widgets/logdialog.h"
 #include "operate/status/diagnosismarks.h"
 #include "operate/status/verdicts.h"
-#include "setup/review/interactiverun.h"
+#include "setup/changes/interactiverun.h"
 
 #include <algorithm>
 

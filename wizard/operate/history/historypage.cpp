@@ -4,9 +4,9 @@
 #include "frame/session/recentplans.h"
 #include "frame/widgets/controls.h"
 #include "operate/steps/operatesteps.h"
+#include "setup/changes/interactiverun.h"
 #include "setup/output/bundle.h"
 #include "setup/records/noderecord.h"
-#include "setup/review/interactiverun.h"
 
 #include <QBoxLayout>
 #include <QFileInfo>

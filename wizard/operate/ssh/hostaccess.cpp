@@ -5,7 +5,7 @@
 #include "frame/session/plansession.h"
 #include "operate/rollout/formernodes.h"
 #include "operate/status/clustermonitor.h"
-#include "setup/review/interactiverun.h"
+#include "setup/changes/interactiverun.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 #include "frame/page/planpage.h"
 #include "frame/session/deploymentstate.h"
 #include "frame/session/sessioninput.h"
-#include "setup/review/interactiverun.h"
+#include "setup/changes/interactiverun.h"
 
 namespace das {
 

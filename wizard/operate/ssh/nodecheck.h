@@ -2,7 +2,7 @@
 
 #include "operate/ssh/hostaccess.h"
 #include "operate/ssh/hostissues.h"
-#include "setup/review/reviewdiffs.h"
+#include "setup/changes/reviewdiffs.h"
 #include "setup/services/probescope.h"
 
 namespace das {

@@ -12,9 +12,9 @@
 #include "operate/ssh/hostcheckrows.h"
 #include "operate/ssh/nodecheck.h"
 #include "operate/status/diagnosismarks.h"
+#include "setup/changes/reviewview.h"
 #include "setup/deploy/deploypage.h"
 #include "setup/diagram/diagramview.h"
-#include "setup/review/reviewview.h"
 #include "setup/services/probecatalog.h"
 
 #include <QCheckBox>

@@ -7,12 +7,12 @@
 #include "frame/widgets/controls.h"
 #include "frame/widgets/fieldhelp.h"
 #include "setup/change/changecalculator.h"
+#include "setup/changes/changetexts.h"
+#include "setup/changes/interactiverun.h"
+#include "setup/changes/plannedchanges.h"
 #include "setup/deploy/deploypage.h"
 #include "setup/deploy/folderfield.h"
 #include "setup/output/bundle.h"
-#include "setup/review/changetexts.h"
-#include "setup/review/interactiverun.h"
-#include "setup/review/plannedchanges.h"
 #include "setup/rules/inspection.h"
 
 #include <QDateTime>

@@ -7,16 +7,16 @@
 #include "frame/session/recentplans.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/passwordfield.h"
+#include "setup/changes/interactiverun.h"
+#include "setup/changes/reviewview.h"
 #include "setup/deploy/bundlestarget.h"
+#include "setup/deploy/deploymethodchooser.h"
 #include "setup/deploy/deployrun.h"
-#include "setup/deploy/deploytargets.h"
 #include "setup/deploy/localdeploytarget.h"
 #include "setup/deploy/missingview.h"
 #include "setup/deploy/readinesspanel.h"
 #include "setup/deploy/resultview.h"
 #include "setup/deploy/reviewarea.h"
-#include "setup/review/interactiverun.h"
-#include "setup/review/reviewview.h"
 
 #include <QHBoxLayout>
 #include <QHideEvent>
@@ -60,7 +60,7 @@ DeployPage::DeployPage(PlanSession &session, const QList<DeployMethodFactory> &m
       m_methods(createMethods(*this, moreMethods) << m_localFoldersMethod << m_bundlesMethod),
       m_target(m_bundlesMethod),
       m_review(new ReviewArea(session, *this, m_localFoldersMethod->table())),
-      m_deployMethodChooser(new DeployTargets(m_methods)),
+      m_deployMethodChooser(new DeployMethodChooser(m_methods)),
       m_run(new DeployRun),
       m_resultView(new ResultView(session))
 {
@@ -89,7 +89,8 @@ void DeployPage::arrangeWidgets()
 
 void DeployPage::connectWidgets()
 {
-    connect(m_deployMethodChooser, &DeployTargets::chosen, this, &DeployPage::chooseDeployMethod);
+    connect(m_deployMethodChooser, &DeployMethodChooser::chosen, this,
+            &DeployPage::chooseDeployMethod);
     connect(m_localFoldersMethod, &LocalDeployTarget::bundlesRequested, this,
             [this] { chooseDeployMethod(m_bundlesMethod); });
     for (const DeployTarget *method : std::as_const(m_methods)) {

@@ -1,8 +1,8 @@
 #pragma once
 
 #include "frame/page/planpage.h"
+#include "setup/changes/plannedchanges.h"
 #include "setup/deploy/deploytarget.h"
-#include "setup/review/plannedchanges.h"
 
 #include <QTimer>
 
@@ -14,7 +14,7 @@ class QUrl;
 namespace das {
 
 class DeployRun;
-class DeployTargets;
+class DeployMethodChooser;
 class LocalDeployTarget;
 class ResultView;
 class ReviewArea;
@@ -105,7 +105,7 @@ private:
     bool m_hasUserChosenDeployMethod = false;
 
     ReviewArea *m_review;
-    DeployTargets *m_deployMethodChooser;
+    DeployMethodChooser *m_deployMethodChooser;
     DeployRun *m_run;
     ResultView *m_resultView;
 

@@ -1,10 +1,10 @@
 #include "setup/deploy/deploytarget.h"
 
+#include "setup/changes/changetexts.h"
+#include "setup/changes/interactiverun.h"
+#include "setup/changes/plannedchanges.h"
+#include "setup/changes/reviewview.h"
 #include "setup/deploy/deploypage.h"
-#include "setup/review/changetexts.h"
-#include "setup/review/interactiverun.h"
-#include "setup/review/plannedchanges.h"
-#include "setup/review/reviewview.h"
 #include "setup/run/outcome.h"
 
 #include <QDir>

@@ -2,10 +2,10 @@
 
 #include "frame/page/planpage.h"
 #include "frame/session/recentplans.h"
+#include "setup/changes/runquestion.h"
 #include "setup/output/handover.h"
 #include "setup/review/review.h"
 #include "setup/review/risk.h"
-#include "setup/review/runquestion.h"
 
 namespace das {
 

@@ -8,10 +8,10 @@
 #include "frame/session/homepath.h"
 #include "frame/session/sandboxrun.h"
 #include "frame/session/sessioninput.h"
+#include "setup/changes/changetexts.h"
+#include "setup/changes/plannedchanges.h"
+#include "setup/changes/reviewview.h"
 #include "setup/deploy/servicerows.h"
-#include "setup/review/changetexts.h"
-#include "setup/review/plannedchanges.h"
-#include "setup/review/reviewview.h"
 
 #include <QDir>
 #include <QFileInfo>

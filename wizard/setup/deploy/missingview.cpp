@@ -9,12 +9,12 @@
 #include "frame/session/homepath.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/passwordfield.h"
+#include "setup/changes/reviewview.h"
 #include "setup/deploy/deploytarget.h"
 #include "setup/deploy/sentfiles.h"
 #include "setup/deploy/servicerows.h"
 #include "setup/product/missingjars.h"
 #include "setup/product/packinspection.h"
-#include "setup/review/reviewview.h"
 
 #include <QBoxLayout>
 #include <QFileInfo>

@@ -7,15 +7,15 @@
 #include "frame/widgets/controls.h"
 #include "frame/widgets/screenreader.h"
 #include "frame/widgets/secondarylabel.h"
+#include "setup/changes/interactiverun.h"
+#include "setup/changes/passwordchange.h"
+#include "setup/changes/reviewview.h"
 #include "setup/deploy/causelist.h"
 #include "setup/deploy/deploytarget.h"
 #include "setup/deploy/deviationlist.h"
 #include "setup/deploy/missingview.h"
 #include "setup/deploy/servicerows.h"
 #include "setup/drawing/deviations.h"
-#include "setup/review/interactiverun.h"
-#include "setup/review/passwordchange.h"
-#include "setup/review/reviewview.h"
 
 #include <QBoxLayout>
 #include <QPushButton>

@@ -3,12 +3,12 @@
 #include "frame/session/connectiontests.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/screenreader.h"
+#include "setup/changes/changetexts.h"
+#include "setup/changes/reviewview.h"
 #include "setup/deploy/deploypage.h"
 #include "setup/deploy/deployrisks.h"
 #include "setup/deploy/missingview.h"
 #include "setup/deploy/readinesspanel.h"
-#include "setup/review/changetexts.h"
-#include "setup/review/reviewview.h"
 
 #include <QBoxLayout>
 

@@ -2,8 +2,8 @@
 
 #include "frame/page/clustertasks.h"
 #include "frame/page/interruptionmarker.h"
+#include "setup/changes/interactiverun.h"
 #include "setup/deploy/deploytarget.h"
-#include "setup/review/interactiverun.h"
 
 namespace das {
 

@@ -1,9 +1,9 @@
-#include "setup/review/consequencesview.h"
+#include "setup/changes/consequencesview.h"
 
 #include "frame/widgets/checklist.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/secondarylabel.h"
-#include "setup/review/changetexts.h"
+#include "setup/changes/changetexts.h"
 
 #include <QBoxLayout>
 

@@ -2,8 +2,8 @@
 
 #include "base/pack/packinspection.h"
 #include "base/support/progresscallbacks.h"
+#include "setup/changes/reviewdiffs.h"
 #include "setup/review/bundlereview.h"
-#include "setup/review/reviewdiffs.h"
 
 #include <QFutureWatcher>
 #include <QObject>

@@ -1,4 +1,4 @@
-#include "setup/review/plannedchanges.h"
+#include "setup/changes/plannedchanges.h"
 
 #include "frame/session/background.h"
 #include "frame/session/clusterkeys.h"

@@ -1,4 +1,4 @@
-#include "operate/status/hostchecks.h"
+#include "operate/status/hosthealth.h"
 
 #include "base/profile/hostneeds.h"
 #include "base/profile/ports.h"

@@ -1,7 +1,7 @@
 #pragma once
 
+#include "setup/changes/reviewdiffs.h"
 #include "setup/review/review.h"
-#include "setup/review/reviewdiffs.h"
 
 #include <functional>
 

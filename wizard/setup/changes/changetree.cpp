@@ -1,9 +1,9 @@
-#include "setup/review/changetree.h"
+#include "setup/changes/changetree.h"
 
 #include "frame/look/appstyle.h"
 #include "frame/look/colours.h"
 #include "frame/widgets/controls.h"
-#include "setup/review/changetreemodel.h"
+#include "setup/changes/changetreemodel.h"
 
 #include <QPainter>
 #include <QStyledItemDelegate>

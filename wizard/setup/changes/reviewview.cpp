@@ -1,15 +1,15 @@
-#include "setup/review/reviewview.h"
+#include "setup/changes/reviewview.h"
 
 #include "frame/page/planpage.h"
 #include "frame/session/deploymentstate.h"
 #include "frame/session/plansession.h"
 #include "frame/widgets/controls.h"
+#include "setup/changes/changesview.h"
+#include "setup/changes/interactiverun.h"
+#include "setup/changes/lossbox.h"
+#include "setup/changes/runquestion.h"
+#include "setup/changes/summaryview.h"
 #include "setup/diagram/plandrawing.h"
-#include "setup/review/changesview.h"
-#include "setup/review/interactiverun.h"
-#include "setup/review/lossbox.h"
-#include "setup/review/runquestion.h"
-#include "setup/review/summaryview.h"
 
 #include <QBoxLayout>
 

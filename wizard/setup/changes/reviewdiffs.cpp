@@ -1,4 +1,4 @@
-#include "setup/review/reviewdiffs.h"
+#include "setup/changes/reviewdiffs.h"
 
 #include "base/document/secretvalues.h"
 #include "setup/review/review.h"

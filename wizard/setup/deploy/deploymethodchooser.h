@@ -9,12 +9,12 @@ class SegmentButton;
 
 /// The row in which the user chooses a deployment method. The fields of the chosen method follow
 /// the buttons. All methods get the same room, so that choosing one moves nothing.
-class DeployTargets : public QWidget {
+class DeployMethodChooser : public QWidget {
     Q_OBJECT
 
 public:
     /// Adopts the fields of `methods`.
-    explicit DeployTargets(const QList<DeployTarget *> &methods);
+    explicit DeployMethodChooser(const QList<DeployTarget *> &methods);
 
     /// Returns the deployment method to preselect for the plan.
     DeployTarget *mostSuitableMethod() const;

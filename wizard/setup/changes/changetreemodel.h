@@ -1,6 +1,6 @@
 #pragma once
 
-#include "setup/review/reviewdiffs.h"
+#include "setup/changes/reviewdiffs.h"
 
 #include <QAbstractItemModel>
 

@@ -1,4 +1,4 @@
-#include "setup/deploy/deploytargets.h"
+#include "setup/deploy/deploymethodchooser.h"
 
 #include "frame/widgets/controls.h"
 #include "frame/widgets/segmentbutton.h"
@@ -18,7 +18,8 @@ const QString kLastMethodSettingsKey = u"write/target"_s;
 
 } // namespace
 
-DeployTargets::DeployTargets(const QList<DeployTarget *> &methods) : m_deployMethods(methods)
+DeployMethodChooser::DeployMethodChooser(const QList<DeployTarget *> &methods)
+    : m_deployMethods(methods)
 {
     setAccessibleName(tr("Way to deploy"));
     auto *row = new WrappingRow(2.0 / 3, this);
@@ -27,7 +28,7 @@ DeployTargets::DeployTargets(const QList<DeployTarget *> &methods) : m_deployMet
     row->addWidget(createFieldsArea(), 1);
 }
 
-QLayout *DeployTargets::createButtons()
+QLayout *DeployMethodChooser::createButtons()
 {
     using enum SegmentButton::Position;
     auto *layout = newLayout<QHBoxLayout>(nullptr, 0);
@@ -52,7 +53,7 @@ QLayout *DeployTargets::createButtons()
     return layout;
 }
 
-QWidget *DeployTargets::createFieldsArea()
+QWidget *DeployMethodChooser::createFieldsArea()
 {
     auto *area = new QWidget;
     auto *fields = newLayout<QHBoxLayout>(area);
@@ -68,7 +69,7 @@ QWidget *DeployTargets::createFieldsArea()
     return area;
 }
 
-DeployTarget *DeployTargets::mostSuitableMethod() const
+DeployTarget *DeployMethodChooser::mostSuitableMethod() const
 {
     const QString lastChosenId = QSettings().value(kLastMethodSettingsKey).toString();
     return *std::ranges::max_element(
@@ -81,7 +82,7 @@ DeployTarget *DeployTargets::mostSuitableMethod() const
         });
 }
 
-void DeployTargets::setChosen(DeployTarget *method)
+void DeployMethodChooser::setChosen(DeployTarget *method)
 {
     m_chosenMethod = method;
     for (qsizetype i = 0; i < m_deployMethods.size(); ++i)
@@ -90,7 +91,7 @@ void DeployTargets::setChosen(DeployTarget *method)
     showFieldsOfChosenMethod();
 }
 
-void DeployTargets::showFieldsOfChosenMethod()
+void DeployMethodChooser::showFieldsOfChosenMethod()
 {
     for (DeployTarget *method : std::as_const(m_deployMethods)) {
         if (QWidget *fields = method->fields())

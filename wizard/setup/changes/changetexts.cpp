@@ -1,4 +1,4 @@
-#include "setup/review/changetexts.h"
+#include "setup/changes/changetexts.h"
 
 #include "base/support/text.h"
 #include "setup/review/reviewedchange.h"

@@ -1,4 +1,4 @@
-#include "setup/review/reviewtabs.h"
+#include "setup/changes/reviewtabs.h"
 
 #include "base/support/literals.h"
 #include "frame/look/colours.h"

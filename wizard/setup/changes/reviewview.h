@@ -1,6 +1,6 @@
 #pragma once
 
-#include "setup/review/reviewtabs.h"
+#include "setup/changes/reviewtabs.h"
 
 class QPushButton;
 

@@ -1,10 +1,10 @@
-#include "setup/review/summaryview.h"
+#include "setup/changes/summaryview.h"
 
 #include "frame/session/plansession.h"
 #include "frame/steps/stepnames.h"
 #include "frame/widgets/checklist.h"
-#include "setup/review/changetexts.h"
-#include "setup/review/consequencesview.h"
+#include "setup/changes/changetexts.h"
+#include "setup/changes/consequencesview.h"
 
 #include <QBoxLayout>
 

@@ -1,4 +1,4 @@
-#include "setup/keys/clusterkey.h"
+#include "setup/keys/plankeystore.h"
 
 #include "base/support/fileio.h"
 #include "base/support/text.h"
@@ -7,7 +7,7 @@
 
 namespace das {
 
-Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const QString &password)
+Result<PlanKeystore> readPlanKeystore(const ClusterPlan &plan, const QString &password)
 {
     const QString &path = plan.security.keystore;
     if (!QFileInfo::exists(path))
@@ -24,7 +24,7 @@ Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const QString &passwo
     if (const QList<KeystoreProblem> keystoreProblems = findKeystoreProblems(inspection);
         !keystoreProblems.isEmpty())
         return failAtPlanSetting(kKeystoreSettingPath, {keystoreProblems.first().text(), path});
-    return ClusterKey{*bytes, inspection};
+    return PlanKeystore{*bytes, inspection};
 }
 
 } // namespace das

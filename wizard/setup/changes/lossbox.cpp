@@ -1,4 +1,4 @@
-#include "setup/review/lossbox.h"
+#include "setup/changes/lossbox.h"
 
 #include "frame/look/colours.h"
 #include "frame/widgets/controls.h"

@@ -1,4 +1,4 @@
-#include "setup/review/passwordchange.h"
+#include "setup/changes/passwordchange.h"
 
 #include "base/plan/databases.h"
 #include "frame/connections/connectionstatus.h"

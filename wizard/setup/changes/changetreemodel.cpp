@@ -1,4 +1,4 @@
-#include "setup/review/changetreemodel.h"
+#include "setup/changes/changetreemodel.h"
 
 #include "frame/look/icons.h"
 

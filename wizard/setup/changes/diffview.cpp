@@ -1,9 +1,9 @@
-#include "setup/review/diffview.h"
+#include "setup/changes/diffview.h"
 
 #include "base/document/secretvalues.h"
 #include "frame/look/colours.h"
 #include "frame/look/grid.h"
-#include "setup/review/worddiff.h"
+#include "setup/changes/worddiff.h"
 
 #include <QPainter>
 #include <QRegularExpression>

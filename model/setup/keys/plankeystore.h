@@ -12,7 +12,7 @@ namespace das {
 inline constexpr QLatin1StringView kKeystoreSettingPath{"security/keystore"};
 
 /// The contents of the plan's keystore file, and the result of inspecting it.
-struct ClusterKey {
+struct PlanKeystore {
     QByteArray bytes;
     /// The keystore's key aliases and certificate. The certificate is missing if the keystore is a
     /// PKCS #12 file whose password is unknown.
@@ -22,6 +22,6 @@ struct ClusterKey {
 /// Reads the keystore file that `plan` names. The plan must have one. Fails if the file is
 /// unreadable, if `password` is wrong, or if a server could not use it. An empty password is not
 /// tried.
-Result<ClusterKey> readClusterKey(const ClusterPlan &plan, const QString &password);
+Result<PlanKeystore> readPlanKeystore(const ClusterPlan &plan, const QString &password);
 
 } // namespace das

@@ -1,4 +1,4 @@
-#include "setup/review/changesview.h"
+#include "setup/changes/changesview.h"
 
 #include "frame/look/icons.h"
 #include "frame/widgets/controls.h"
@@ -6,9 +6,9 @@
 #include "frame/widgets/fieldhelp.h"
 #include "frame/widgets/secondarylabel.h"
 #include "frame/widgets/wrappingrow.h"
-#include "setup/review/changetree.h"
-#include "setup/review/changetreemodel.h"
-#include "setup/review/diffview.h"
+#include "setup/changes/changetree.h"
+#include "setup/changes/changetreemodel.h"
+#include "setup/changes/diffview.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>

@@ -1,4 +1,4 @@
-#include "setup/review/worddiff.h"
+#include "setup/changes/worddiff.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "setup/review/interactiverun.h"
+#include "setup/changes/interactiverun.h"
 
 #include "base/plan/secretsfile.h"
 #include "base/support/text.h"
