@@ -1,9 +1,11 @@
 #include "base/plan/planpaths.h"
 
+#include "base/plan/planvalues.h"
+
 #include <QDir>
 #include <QFileInfo>
 
-#include <utility>
+#include <ranges>
 
 using namespace Qt::StringLiterals;
 
@@ -11,19 +13,20 @@ namespace das {
 
 namespace {
 
-/// Returns a pointer to each path in `plan` that refers to this computer, except the product pack.
-QList<QString *> localPathsExceptPack(ClusterPlan &plan)
+/// Replaces each path in `plan` that refers to this computer with the result of `replacement`.
+void replaceLocalPaths(ClusterPlan &plan, const auto &replacement)
 {
-    QList<QString *> paths{&plan.ssh.keyFile};
-    if (hasKeystoreFile(plan))
-        paths.append(&plan.security.keystore);
-    for (DatabaseConnection &connection : plan.connections)
-        paths.append(&connection.driverJar);
-    for (QString &jar : plan.deploymentSync.clientJars)
-        paths.append(&jar);
-    for (NodePlan &node : plan.nodes)
-        paths.append(&node.localFolder);
-    return paths;
+    for (const auto &[key, setting, value] : allPlanValues(plan)) {
+        if (setting->scope != SettingScope::LocalPath ||
+            (key == "security/keystore"_L1 && !hasKeystoreFile(plan)))
+            continue;
+        if (value.typeId() == QMetaType::QStringList)
+            setValueAt(plan, key,
+                       value.toStringList() | std::views::transform(replacement) |
+                           std::ranges::to<QStringList>());
+        else
+            setValueAt(plan, key, replacement(value.toString()));
+    }
 }
 
 } // namespace
@@ -39,24 +42,23 @@ QString resolvePlanPath(const QString &path, const QString &planFile)
 
 void resolvePlanPaths(ClusterPlan &plan, const QString &planFile)
 {
-    for (QString *path : localPathsExceptPack(plan)) {
-        const QString resolved = resolvePlanPath(*path, planFile);
+    const QString source = plan.source;
+    replaceLocalPaths(plan, [&planFile](const QString &path) {
+        const QString resolved = resolvePlanPath(path, planFile);
         // The name alone stands for a download; see chooseConnectorJ8().
-        if (*path != kConnectorJ8Jar.name || QFileInfo::exists(resolved))
-            *path = resolved;
-    }
+        return path != kConnectorJ8Jar.name || QFileInfo::exists(resolved) ? resolved : path;
+    });
+    plan.source = source;
 }
 
 void keepPathTargets(ClusterPlan &plan, const QString &oldPlanFile, const QString &newPlanFile)
 {
-    QList<QString *> paths = localPathsExceptPack(plan);
-    paths.append(&plan.source);
-    for (QString *path : std::as_const(paths)) {
-        const QFileInfo oldTarget(resolvePlanPath(*path, oldPlanFile));
-        if (oldTarget.exists() &&
-            oldTarget.absoluteFilePath() != resolvePlanPath(*path, newPlanFile))
-            *path = oldTarget.absoluteFilePath();
-    }
+    replaceLocalPaths(plan, [&](const QString &path) {
+        const QFileInfo oldTarget(resolvePlanPath(path, oldPlanFile));
+        const bool wouldMiss = oldTarget.exists() &&
+                               oldTarget.absoluteFilePath() != resolvePlanPath(path, newPlanFile);
+        return wouldMiss ? oldTarget.absoluteFilePath() : path;
+    });
 }
 
 } // namespace das

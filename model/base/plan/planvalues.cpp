@@ -1,16 +1,10 @@
 #include "base/plan/planvalues.h"
 
+#include <algorithm>
+
 namespace das {
 
 namespace {
-
-constexpr Setting kHostAddressSetting{
-    .key = {},
-    .accessor = {
-        [](const void *entry) { return QVariant(static_cast<const HostEntry *>(entry)->address); },
-        [](void *entry, const QVariant &value) {
-            static_cast<HostEntry *>(entry)->address = value.toString();
-        }}};
 
 /// A visitor that calls `callback` for each value of a plan, with the value's path such as
 /// "nodes/1/port". If `requestedPlanKey` is not empty, only the value with that path is visited.
@@ -31,7 +25,7 @@ public:
     void visitHostEntries(QLatin1StringView key, auto &entries)
     {
         for (auto &entry : entries)
-            visitValue(key + u'/' + entry.name, kHostAddressSetting, &entry);
+            visitValue(key + u'/' + entry.name, hostAddressSetting(), &entry);
     }
     void visitObject(const QString &key, auto &section, KeyPresence /*presence*/ = {})
     {
@@ -67,6 +61,43 @@ private:
     QString m_requestedPlanKey;
     Callback m_onValueVisited;
     QString m_planKeyPrefix;
+};
+
+/// A visitor that resets the settings that `isKept` refuses, and removes all unknown keys.
+struct SettingFilter {
+    const std::function<bool(const Setting &)> &isKept;
+
+    void visitSettings(auto &section) const
+    {
+        for (const Setting &setting : settingDescriptions(section)) {
+            if (!isKept(setting))
+                setting.accessor.reset(&section);
+        }
+    }
+    void visitHostEntries(QLatin1StringView /*key*/, QList<HostEntry> &entries) const
+    {
+        if (!isKept(hostAddressSetting()))
+            entries.clear();
+    }
+    void visitObject(QLatin1StringView /*key*/, auto &section, KeyPresence /*presence*/ = {}) const
+    {
+        section.unknownKeys = {};
+        visitPlanSection(*this, section);
+    }
+    template <typename Section>
+    void visitList(QLatin1StringView key, QList<Section> &sections) const
+    {
+        if (std::ranges::none_of(settingDescriptions<Section>(), isKept))
+            sections.clear();
+        for (Section &section : sections)
+            visitObject(key, section);
+    }
+    void visitNamedObjects(QLatin1StringView key, auto &sections) const
+    {
+        visitList(key, sections);
+        if (sections.isEmpty())
+            sections.emplace_back(); // A plan always has a connection.
+    }
 };
 
 QList<PlanValue> collectMatchingPlanValues(const ClusterPlan &plan, const QString &requestedPlanKey)
@@ -107,6 +138,12 @@ void setValueAt(ClusterPlan &plan, const QString &planKey, const QVariant &value
                                  void *section) { setting.accessor.write(section, value); });
     if (!planKey.isEmpty())
         visitPlanSection(visitor, plan);
+}
+
+ClusterPlan withOnlySettings(ClusterPlan plan, const std::function<bool(const Setting &)> &isKept)
+{
+    SettingFilter{isKept}.visitObject({}, plan);
+    return plan;
 }
 
 const Setting *settingForPlanKey(const QString &planKey)

@@ -6,6 +6,8 @@
 /// wildcard in "connections/*/host" selects the first connection.
 #include "base/plan/settings.h"
 
+#include <functional>
+
 namespace das {
 
 /// One value of a plan, with its path (such as "nodes/1/port") and the description of its setting.
@@ -28,6 +30,10 @@ std::optional<PlanValue> valueAt(const ClusterPlan &plan, const QString &planKey
 /// Sets the plan's value at a path such as "nodes/1/port". `value` must have the same type as the
 /// current value. Does nothing if the plan has no such path.
 void setValueAt(ClusterPlan &plan, const QString &planKey, const QVariant &value);
+
+/// Returns `plan` without unknown keys, and with the default value for each setting that `isKept`
+/// refuses. If it refuses all settings of a list, such as the nodes, the list has its default too.
+ClusterPlan withOnlySettings(ClusterPlan plan, const std::function<bool(const Setting &)> &isKept);
 
 /// Returns the description of the setting at a path such as "nodes/1/port", ignoring the node index
 /// or connection name. Returns nullptr if there is no such setting.

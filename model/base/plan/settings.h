@@ -19,9 +19,29 @@ namespace das {
 struct SettingAccessor {
     QVariant (*read)(const void *section);
     void (*write)(void *section, const QVariant &value);
+    void (*reset)(void *section); ///< Gives the member its default value.
     /// Returns the keywords that the setting accepts. Null if the setting accepts any value.
     QStringList (*allowedValues)() = nullptr;
 };
+
+/// Says where the value of a setting has its effect.
+enum class SettingScope : quint8 {
+    Cluster, ///< In the product's files, from which an import reads it, or in the way to reach
+             ///< them.
+    /// In the product's files, but only while it is set. If the user removes the key, a deployment
+    /// takes the edit back.
+    FilesIfSet,
+    /// On the nodes' hosts. No file of the product shows it, so an import takes it from the plans
+    /// that the nodes have stored.
+    Hosts,
+    ThisComputer, ///< Only where the plan file is. The nodes do not store it.
+    LocalPath,    ///< As ThisComputer, for paths that may be relative to the plan file.
+};
+
+/// A group of connection tests that depend on the same settings.
+enum class TestGroup : quint8 { Databases = 1, Hadoop = 2, Subversion = 4, LocalPorts = 8 };
+Q_DECLARE_FLAGS(TestGroups, TestGroup)
+Q_DECLARE_OPERATORS_FOR_FLAGS(TestGroups)
 
 /// Describes one setting of the plan: how it is stored, labeled and accessed.
 struct Setting {
@@ -29,6 +49,9 @@ struct Setting {
     QLatin1StringView key;
     SettingAccessor accessor;
     KeyPresence presence = KeyPresence::Required;
+    SettingScope scope;
+    /// The connection tests whose results a change of the setting outdates.
+    TestGroups testedBy = {};
     /// The untranslated label of the input field. An ampersand marks the keyboard mnemonic.
     const char *label = nullptr;
     /// The untranslated help text, which explains what the setting configures.
@@ -56,6 +79,8 @@ std::span<const Setting> settingDescriptions(const EventProcessorPlan &);
 std::span<const Setting> settingDescriptions(const SecurityPlan &);
 std::span<const Setting> settingDescriptions(const SshPlan &);
 std::span<const Setting> settingDescriptions(const NodePlan &);
+/// Returns the description of the address in an entry of the hosts table.
+const Setting &hostAddressSetting();
 
 /// An overload for a caller that has no object of the plan struct `Section`.
 template <typename Section>

@@ -11,34 +11,27 @@ namespace das {
 
 namespace {
 
-/// The keys of the settings that write nothing while they are not set. A key without a slash
-/// belongs to a node.
-const QStringList kOptionalSettingKeys =
-    u"registry/configPath eventStore/keepDays eventStore/innoDb cluster/failoverSeconds "
-    "cluster/timeZone cluster/publicName spark/symbolicLink spark/compressionCodec heapSize hostName managementHostName"_s
-        .split(u' ');
+/// Returns the keys of the settings that write nothing while they are not set. A key without a
+/// slash belongs to a node.
+const QStringList &optionalSettingKeys()
+{
+    static const QStringList keys = [] {
+        ClusterPlan plan;
+        plan.nodes.emplace_back();
+        QStringList found;
+        for (PlanValue &value : allPlanValues(plan)) {
+            if (value.setting->scope == SettingScope::FilesIfSet)
+                found.append(value.key.remove("nodes/0/"_L1));
+        }
+        return found;
+    }();
+    return keys;
+}
 
 QString planKeyOfOptionalSetting(const QString &key, qsizetype nodeIndex)
 {
     return key.contains(u'/') ? key : u"nodes/%1/%2"_s.arg(nodeIndex).arg(key);
 }
-
-/// A visitor for visitPlanSection() that removes the unknown keys from all sections.
-struct UnknownKeyRemover {
-    static void visitSettings(auto & /*section*/) {}
-    static void visitHostEntries(QLatin1StringView /*key*/, auto & /*entries*/) {}
-    void visitObject(const QString & /*key*/, auto &section, KeyPresence /*presence*/ = {})
-    {
-        section.unknownKeys = {};
-        visitPlanSection(*this, section);
-    }
-    void visitList(QLatin1StringView key, auto &sections)
-    {
-        for (auto &section : sections)
-            visitObject(key, section);
-    }
-    void visitNamedObjects(QLatin1StringView key, auto &sections) { visitList(key, sections); }
-};
 
 /// One value of a plan, as the user reads it.
 struct DisplayedValue {
@@ -139,22 +132,12 @@ QString planKeyOfChange(const ClusterPlan &plan, const QString &key)
 
 ClusterPlan planToStore(ClusterPlan plan)
 {
-    UnknownKeyRemover().visitObject({}, plan);
-    plan.source.clear();
-    plan.security.keystore.clear();
     // A node that stores such a plan also has the password.
     plan.security.adminPasswordExists = plan.security.hasCustomAdminPassword;
-    plan.ssh.keyFile.clear();
-    plan.deploymentSync.clientJars.clear();
-    for (DatabaseConnection &connection : plan.connections)
-        connection.driverJar.clear();
-    for (NodePlan &node : plan.nodes) {
-        node.localFolder.clear();
-        node.templateNodeId.clear();
-        node.importedFrom.clear();
-        node.importedSettings.clear();
-    }
-    return plan;
+    return withOnlySettings(std::move(plan), [](const Setting &setting) {
+        return setting.scope != SettingScope::ThisComputer &&
+               setting.scope != SettingScope::LocalPath;
+    });
 }
 
 std::optional<ClusterPlan> readStoredPlan(const QByteArray &json)
@@ -166,7 +149,7 @@ std::optional<ClusterPlan> readStoredPlan(const QByteArray &json)
 QStringList optionalSettingsOfNode(const ClusterPlan &plan, qsizetype nodeIndex)
 {
     QStringList settings;
-    for (const QString &key : kOptionalSettingKeys) {
+    for (const QString &key : optionalSettingKeys()) {
         const QVariant value = valueAt(plan, planKeyOfOptionalSetting(key, nodeIndex))->value;
         if (value != QVariant(value.metaType()))
             settings.append(key + u'=' + valueToText(value));
@@ -215,7 +198,7 @@ ClusterPlan withImportedSettings(ClusterPlan plan, qsizetype nodeIndex, const QS
 {
     for (const QString &setting : settings) {
         const QString key = setting.section(u'=', 0, 0);
-        if (!kOptionalSettingKeys.contains(key))
+        if (!optionalSettingKeys().contains(key))
             continue;
         const QString planKey = planKeyOfOptionalSetting(key, nodeIndex);
         if (const QVariant value = valueFromText(setting.section(u'=', 1), *valueAt(plan, planKey));

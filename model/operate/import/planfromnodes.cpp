@@ -182,33 +182,40 @@ void keepStoredPoolSettings(ImportState &state)
     }
 }
 
+/// Returns what `stored` has in the place of `value`, which is a value of `plan`. Nodes are matched
+/// by their ID.
+QVariant storedValue(const std::optional<ClusterPlan> &stored, const ClusterPlan &plan,
+                     const PlanValue &value)
+{
+    if (!stored)
+        return {};
+    if (value.key.startsWith("nodes/"_L1)) {
+        const NodePlan *node = stored->node(plan.nodes[value.key.section(u'/', 1, 1).toInt()].id);
+        return node != nullptr ? value.setting->accessor.read(node) : QVariant();
+    }
+    return valueAt(*stored, value.key).value_or(PlanValue()).value;
+}
+
 /// Gives the imported plan the settings of the hosts, which no file of the product shows, as far as
 /// several nodes have stored them and all agree.
 void keepStoredHostSettings(ImportState &state)
 {
     const std::optional<ClusterPlan> &first = state.homes.first().storedPlan;
-    const auto keep = [&](const auto &settingOf) {
-        const auto agrees = [&](const ImportedInstallation &home) {
-            return first && home.storedPlan && settingOf(*home.storedPlan) == settingOf(*first);
-        };
-        if (state.homes.size() > 1 && std::ranges::all_of(state.homes, agrees))
-            settingOf(state.plan) = settingOf(*first);
-    };
-    keep([](auto &plan) -> auto & { return plan.hosts; });
-    keep([](auto &plan) -> auto & { return plan.cluster.javaHome; });
-    keep([](auto &plan) -> auto & { return plan.cluster.closesEventPorts; });
-    keep([](auto &plan) -> auto & { return plan.ssh.installsService; });
-    keep([](auto &plan) -> auto & { return plan.ssh.managesHostsFile; });
-    keep([](auto &plan) -> auto & { return plan.ssh.timeoutSeconds; });
-    for (NodePlan &node : state.plan.nodes) {
-        const auto storedJavaHome = [&node](const ImportedInstallation &home) {
-            const NodePlan *stored = home.storedPlan ? home.storedPlan->node(node.id) : nullptr;
-            return stored == nullptr ? QString() : stored->javaHome;
-        };
-        const QString javaHome = storedJavaHome(state.homes.first());
-        if (state.homes.size() > 1 &&
-            std::ranges::count(state.homes, javaHome, storedJavaHome) == state.homes.size())
-            node.javaHome = javaHome;
+    if (!first || state.homes.size() < 2)
+        return;
+    if (std::ranges::all_of(state.homes, [&first](const ImportedInstallation &home) {
+            return home.storedPlan && home.storedPlan->hosts == first->hosts;
+        }))
+        state.plan.hosts = first->hosts;
+    for (const PlanValue &value : allPlanValues(state.plan)) {
+        if (value.setting->scope != SettingScope::Hosts || value.setting == &hostAddressSetting())
+            continue;
+        const QVariant stored = storedValue(first, state.plan, value);
+        if (stored.isValid() &&
+            std::ranges::all_of(state.homes, [&](const ImportedInstallation &home) {
+                return storedValue(home.storedPlan, state.plan, value) == stored;
+            }))
+            setValueAt(state.plan, value.key, stored);
     }
 }
 

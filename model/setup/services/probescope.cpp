@@ -2,6 +2,7 @@
 
 #include "base/plan/databases.h"
 #include "base/plan/databaseservers.h"
+#include "base/plan/planvalues.h"
 #include "setup/services/databases/databasecheck.h"
 #include "setup/services/databases/databasehosts.h"
 
@@ -21,30 +22,18 @@ QMap<QString, QString> plannedAddressesOfHosts(const QStringList &hostNamesOrUrl
     return addresses;
 }
 
+/// Returns the settings that `tests` depend on, without passwords and addresses.
+ProbeScope settingsTestedBy(TestGroup tests, const ClusterPlan &plan)
+{
+    const auto isTested = [tests](const Setting &setting) {
+        return setting.testedBy.testFlag(tests);
+    };
+    return {withOnlySettings(plan, isTested), {}, {}};
+}
+
 ProbeScope databaseTestScope(const ProbeInput &input)
 {
-    ProbeScope scope;
-    scope.plan.connections = input.plan.connections;
-    // Only some checks depend on the driver, and each of them names it; see tieToDrivers().
-    for (DatabaseConnection &connection : scope.plan.connections) {
-        connection.driverJar.clear();
-        connection.driverClass.clear();
-    }
-    scope.plan.databases = input.plan.databases;
-    scope.plan.eventStore.kind = input.plan.eventStore.kind;
-    scope.plan.eventStore.innoDb = input.plan.eventStore.innoDb;
-    // Copy only the node settings that affect the database connection test: the node's local
-    // database and its roles. The roles determine how many connections the node opens.
-    for (const NodePlan &node : input.plan.nodes) {
-        NodePlan strippedNode;
-        strippedNode.id = node.id;
-        strippedNode.roles = node.roles;
-        strippedNode.database = node.database;
-        strippedNode.databaseUser = node.databaseUser;
-        strippedNode.databaseSchema = node.databaseSchema;
-        strippedNode.databaseUrl = node.databaseUrl;
-        scope.plan.nodes.append(strippedNode);
-    }
+    ProbeScope scope = settingsTestedBy(TestGroup::Databases, input.plan);
     QStringList passwordNames{databasePasswordName(kLocalRegistryJsonKey)};
     for (const DatabaseConnection &connection : input.plan.connections)
         passwordNames.append(passwordName(input.plan, connection));
@@ -59,21 +48,10 @@ ProbeScope databaseTestScope(const ProbeInput &input)
     return scope;
 }
 
-/// Returns the plan settings that affect the ZooKeeper, HBase and HDFS tests. The result includes
-/// all of the plan's /etc/hosts entries, because those servers can redirect a client to any host.
 ProbeScope hadoopTestScope(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
-    ProbeScope scope;
-    scope.plan.eventStore.kind = store.kind;
-    scope.plan.eventStore.zookeeperQuorum = store.zookeeperQuorum;
-    scope.plan.eventStore.zookeeperPort = store.zookeeperPort;
-    scope.plan.eventStore.znodeParent = store.znodeParent;
-    scope.plan.eventStore.hbaseMaster = store.hbaseMaster;
-    scope.plan.eventStore.hdfs = store.hdfs;
-    scope.plan.eventStore.nameNodes = store.nameNodes;
-    scope.plan.hosts = input.plan.hosts;
-    scope.plan.ssh.owner = input.plan.ssh.owner;
+    ProbeScope scope = settingsTestedBy(TestGroup::Hadoop, input.plan);
     scope.addresses = plannedAddressesOfHosts(store.zookeeperQuorum + store.nameNodes +
                                                   QStringList{store.hbaseMaster, store.hdfs},
                                               input.plan);
@@ -83,32 +61,10 @@ ProbeScope hadoopTestScope(const ProbeInput &input)
 ProbeScope svnTestScope(const ProbeInput &input)
 {
     const DeploymentSyncPlan &sync = input.plan.deploymentSync;
-    ProbeScope scope;
-    scope.plan.deploymentSync.kind = sync.kind;
-    scope.plan.deploymentSync.url = sync.url;
-    scope.plan.deploymentSync.user = sync.user;
-    scope.plan.deploymentSync.appendTenantId = sync.appendTenantId;
+    ProbeScope scope = settingsTestedBy(TestGroup::Subversion, input.plan);
     if (input.secrets.contains(kSvnPasswordName))
         scope.secrets.insert(kSvnPasswordName, input.secrets.value(kSvnPasswordName));
     scope.addresses = plannedAddressesOfHosts({sync.url}, input.plan);
-    return scope;
-}
-
-/// Returns the plan settings that affect the test for free ports on this computer: the nodes' ports
-/// and installation folders. The test looks for running servers in those folders.
-ProbeScope hostsTestScope(const ProbeInput &input)
-{
-    ProbeScope scope;
-    for (const NodePlan &node : input.plan.nodes) {
-        NodePlan strippedNode;
-        strippedNode.id = node.id;
-        strippedNode.roles = node.roles;
-        strippedNode.ip = node.ip;
-        strippedNode.port = node.port;
-        strippedNode.portOffset = node.portOffset;
-        strippedNode.home = node.home;
-        scope.plan.nodes.append(strippedNode);
-    }
     return scope;
 }
 
@@ -137,17 +93,15 @@ QList<PlannedSignIn> signInsToDatabaseHost(const ProbeInput &host)
 
 ProbeScope probeScope(const QString &probe, const ProbeInput &input)
 {
-    ProbeScope scope{input.plan, input.secrets, {}};
     if (probe == kDatabaseProbeName)
-        scope = databaseTestScope(input);
-    else if (probe == kZooKeeperProbeName || probe == kHBaseProbeName || probe == kHdfsProbeName)
-        scope = hadoopTestScope(input);
-    else if (probe == kSvnProbeName)
-        scope = svnTestScope(input);
-    else if (probe == kHostsProbeName)
-        scope = hostsTestScope(input);
-    scope.plan.product = input.plan.product;
-    return scope;
+        return databaseTestScope(input);
+    if (probe == kZooKeeperProbeName || probe == kHBaseProbeName || probe == kHdfsProbeName)
+        return hadoopTestScope(input);
+    if (probe == kSvnProbeName)
+        return svnTestScope(input);
+    if (probe == kHostsProbeName)
+        return settingsTestedBy(TestGroup::LocalPorts, input.plan);
+    return {input.plan, input.secrets, {}};
 }
 
 QString firstMissingPasswordName(const QString &probe, const ProbeInput &input)
