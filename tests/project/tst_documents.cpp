@@ -7,6 +7,7 @@
 #include "support/stock.h"
 #include "support/testmain.h"
 
+#include <QFile>
 #include <QFileInfo>
 #include <QRegularExpression>
 #include <QSet>
@@ -38,6 +39,7 @@ struct PlanKey {
     QString path;
     bool isOptional = false;
     QStringList allowedValues;
+    QString meaning;
 };
 
 /// Returns all keys that settings.cpp defines, in a form such as "nodes/NUMBER/ip".
@@ -56,7 +58,8 @@ QList<PlanKey> planKeys()
                          setting->presence == KeyPresence::Optional ||
                              setting->presence == KeyPresence::OmittedIfDefault,
                          setting->accessor.allowedValues ? setting->accessor.allowedValues()
-                                                         : QStringList()});
+                                                         : QStringList(),
+                         QString::fromUtf8(setting->meaning)});
     }
     return keys;
 }
@@ -138,20 +141,28 @@ private slots:
         QVERIFY(count > 40);
     }
 
-    void every_plan_key_is_documented()
+    void table_of_keys_is_that_of_the_rows()
     {
-        const QString page = textWithoutCode(kPlanFileReferencePage);
-        QStringList paths;
+        QString table = u"| Key | Meaning |\n| --- | --- |\n"_s;
         for (const PlanKey &key : planKeys()) {
-            const QString row = allCaptures(page, u"^(\\| `%1` \\|.*)$"_s.arg(key.path)).value(0);
-            QVERIFY2(!row.isEmpty(), qPrintable(key.path + u" is missing"_s));
-            QVERIFY2(row.contains("optional"_L1) == key.isOptional, qPrintable(row));
             for (const QString &word : key.allowedValues)
-                QVERIFY2(row.contains(u'`' + word + u'`'), qPrintable(row + u" lacks "_s + word));
-            paths.append(key.path);
+                QVERIFY2(key.meaning.contains(u'`' + word + u'`'),
+                         qPrintable(key.path + u" lacks "_s + word));
+            table += u"| `%1` | %2%3 |\n"_s.arg(
+                key.path, key.isOptional ? u"optional: "_s : QString(), key.meaning);
         }
-        const QString keys = page.section(u"\n## "_s, 1, 1);
-        QCOMPARE(allCaptures(keys, u"^\\| `([^`]+)` \\|"_s), paths);
+        QFile file(projectRootFolder() + u'/' + kPlanFileReferencePage);
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        QString page = QString::fromUtf8(file.readAll());
+        if (qEnvironmentVariableIsSet("DAS_SETUP_RECORD")) {
+            const qsizetype start = page.indexOf("| Key |"_L1);
+            page.replace(start, page.indexOf("\n\n"_L1, start) + 1 - start, table);
+            file.close();
+            QVERIFY(file.open(QIODevice::WriteOnly));
+            file.write(page.toUtf8());
+        }
+        QVERIFY2(page.contains(table + u'\n'),
+                 "write it anew: DAS_SETUP_RECORD=1 ctest -R tst_documents");
     }
 
     /// A row states a default in one of two forms, so that no statement escapes the comparison.

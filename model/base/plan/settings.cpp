@@ -106,6 +106,7 @@ constexpr Setting kPlanSettings[]{
      .accessor = kStructMemberAccessor<&ClusterPlan::name>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
+     .meaning = "the name of the cluster",
      .label = QT_TRANSLATE_NOOP("das", "Cluster n&ame"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Names the plan file, the folder of the bundles and the cluster domain.")},
@@ -113,15 +114,19 @@ constexpr Setting kPlanSettings[]{
      .accessor = kStructMemberAccessor<&ClusterPlan::product>,
      .scope = Cluster,
      .testedBy = kAllTests,
+     .meaning = "[a supported product](supported.md), such as `wso2das-3.1.0`",
      .title = QT_TRANSLATE_NOOP("das", "Product")},
     {.key = "pattern"_L1,
      .accessor = kEnumKeywordAccessor<&ClusterPlan::pattern, kPatternKeywords>,
      .scope = Cluster,
+     .meaning = "`fully-distributed` (each role on its own nodes), `minimum-ha` (two nodes that "
+                "each do everything) or `custom` (any mix of roles)",
      .title = QT_TRANSLATE_NOOP("das", "Deployment pattern")},
     {.key = "source"_L1,
      .accessor = kStructMemberAccessor<&ClusterPlan::source>,
      .presence = Optional,
-     .scope = LocalPath},
+     .scope = LocalPath,
+     .meaning = "the product pack, a zip or a folder"},
 };
 
 constexpr Setting kConnectionSettings[]{
@@ -129,6 +134,7 @@ constexpr Setting kConnectionSettings[]{
      .accessor = kServerTypeAccessor,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "`mysql` (MariaDB too), `postgresql`, `oracle` or `sqlserver`",
      .label = QT_TRANSLATE_NOOP("das", "&Server"),
      .help = QT_TRANSLATE_NOOP(
          "das", "The type of database server. It determines the JDBC URL, the driver and the SQL."),
@@ -137,6 +143,8 @@ constexpr Setting kConnectionSettings[]{
      .accessor = kStructMemberAccessor<&DatabaseConnection::host>,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning =
+         "the database server. For MySQL and PostgreSQL also several, for failover: `db1,db2:3307`",
      .label = QT_TRANSLATE_NOOP("das", "&Host"),
      .help = QT_TRANSLATE_NOOP(
          "das", "The host of the database server in every JDBC URL. All nodes must reach it, so do "
@@ -146,6 +154,7 @@ constexpr Setting kConnectionSettings[]{
      .accessor = kStructMemberAccessor<&DatabaseConnection::port>,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "the port of the database server",
      .label = QT_TRANSLATE_NOOP("das", "P&ort"),
      .help = QT_TRANSLATE_NOOP("das", "The port of the database server in every JDBC URL."),
      .minimum = 1,
@@ -154,6 +163,7 @@ constexpr Setting kConnectionSettings[]{
      .accessor = kStructMemberAccessor<&DatabaseConnection::user>,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "the database user",
      .label = QT_TRANSLATE_NOOP("das", "&User"),
      .help = QT_TRANSLATE_NOOP("das", "Needs all privileges on these databases, from every node."),
      .title = QT_TRANSLATE_NOOP("das", "Database user")},
@@ -162,28 +172,38 @@ constexpr Setting kConnectionSettings[]{
      .presence = Optional,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "URL parameters of the JDBC URL. New plans have "
+                "`useSSL=false&allowPublicKeyRetrieval=true&characterEncoding=UTF-8`",
      .title = QT_TRANSLATE_NOOP("das", "URL parameters")},
     // Only some checks depend on the driver, and each of them names it; see tieToDrivers().
     {.key = "driverClass"_L1,
      .accessor = kStructMemberAccessor<&DatabaseConnection::driverClass>,
      .presence = Optional,
      .scope = Cluster,
+     .meaning = "the JDBC driver's class. New plans have `com.mysql.jdbc.Driver`",
      .title = QT_TRANSLATE_NOOP("das", "JDBC driver class")},
     {.key = "driverJar"_L1,
      .accessor = kStructMemberAccessor<&DatabaseConnection::driverJar>,
      .presence = Optional,
-     .scope = LocalPath},
+     .scope = LocalPath,
+     .meaning = "the driver's jar. It is copied to each node, and [replaces the node's "
+                "driver](services.md#replace-the-jdbc-driver). The name "
+                "`mysql-connector-j-8.0.33.jar` alone stands for that download"},
     {.key = "pool"_L1,
      .accessor = kStructMemberAccessor<&DatabaseConnection::pool>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "[pool settings](../facts/databases.md#pool-settings) for all datasources of this "
+                "connection, such as `{ \"maxActive\": 80, \"maxAge\": 600000 }`. They override "
+                "those of DAS Setup",
      .title = QT_TRANSLATE_NOOP("das", "Pool settings")},
     {.key = "service"_L1,
      .accessor = kStructMemberAccessor<&DatabaseConnection::service>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "Oracle's service name",
      .label = QT_TRANSLATE_NOOP("das", "Ser&vice"),
      .help = QT_TRANSLATE_NOOP("das",
                                "The Oracle service name in every JDBC URL. Enter a SID as :SID."),
@@ -193,12 +213,14 @@ constexpr Setting kConnectionSettings[]{
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "Oracle's SID, instead of the service",
      .title = QT_TRANSLATE_NOOP("das", "Oracle SID")},
     {.key = "instance"_L1,
      .accessor = kStructMemberAccessor<&DatabaseConnection::instance>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "SQL Server's instance, instead of the port",
      .label = QT_TRANSLATE_NOOP("das", "Ins&tance"),
      .help = QT_TRANSLATE_NOOP(
          "das", "A named instance of SQL Server. Leave it empty to connect to the port."),
@@ -208,6 +230,8 @@ constexpr Setting kConnectionSettings[]{
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "a complete JDBC URL, which overrides the keys above. `{database}` in it is "
+                "replaced by the name of each database",
      .label = QT_TRANSLATE_NOOP("das", "UR&L"),
      .help = QT_TRANSLATE_NOOP("das", "The JDBC URL of every datasource, with its URL parameters. "
                                       "Do not enter a password in it."),
@@ -221,18 +245,22 @@ constexpr Setting kDatabaseSettings[]{
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "`h2` keeps the embedded H2 database of the product pack",
      .title = QT_TRANSLATE_NOOP("das", "Embedded database")},
     {.key = "connection"_L1,
      .accessor = kStructMemberAccessor<&Database::connection>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning =
+         "a NAME from `connections`. Without this key, the database is on the first connection",
      .title = QT_TRANSLATE_NOOP("das", "Database server")},
     {.key = "name"_L1,
      .accessor = kStructMemberAccessor<&Database::name>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "the name of the database. On Oracle, its user (schema)",
      .label = QT_TRANSLATE_NOOP("das", "Data&base"),
      .help =
          QT_TRANSLATE_NOOP("das", "The database of the datasource WSO2_ANALYTICS_EVENT_STORE_DB in "
@@ -243,18 +271,21 @@ constexpr Setting kDatabaseSettings[]{
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "a database user that replaces the connection's user for this database",
      .title = QT_TRANSLATE_NOOP("das", "Database user")},
     {.key = "schema"_L1,
      .accessor = kStructMemberAccessor<&Database::schema>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "the schema with the tables, on PostgreSQL",
      .title = QT_TRANSLATE_NOOP("das", "Schema")},
     {.key = "url"_L1,
      .accessor = kStructMemberAccessor<&Database::url>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "the complete JDBC URL of this database",
      .title = QT_TRANSLATE_NOOP("das", "JDBC URL")},
 };
 
@@ -263,11 +294,17 @@ constexpr Setting kRegistrySettings[]{
      .accessor = kStructMemberAccessor<&RegistryMountPlan::configPath>,
      .presence = OmittedIfDefault,
      .scope = FilesIfSet,
+     .meaning = "the path that `/_system/config` is mounted to. Nodes that have run follow a "
+                "change only with the mount `replace`",
      .title = QT_TRANSLATE_NOOP("das", "Path of the config registry")},
     {.key = "mount"_L1,
      .accessor = kEnumKeywordAccessor<&RegistryMountPlan::mount, kRegistryMountModeKeywords>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
+     .meaning = "`virtual` hides what a node has in [its local "
+                "registry](../facts/registry.md#shared-registry), and `replace` deletes it, which "
+                "you must confirm. Without this key, new mounts are `virtual`, and those of an "
+                "imported cluster are kept",
      .title = QT_TRANSLATE_NOOP("das", "Registry mount")},
 };
 
@@ -276,12 +313,15 @@ constexpr Setting kEventStoreSettings[]{
      .accessor = kEnumKeywordAccessor<&EventStorePlan::kind, kEventStoreKeywords>,
      .scope = Cluster,
      .testedBy = TestGroup::Databases | TestGroup::Hadoop,
+     .meaning =
+         "where events are stored: `hbase` or `database`. The next six keys apply only to `hbase`",
      .title = QT_TRANSLATE_NOOP("das", "Event store")},
     {.key = "hbaseMaster"_L1,
      .accessor = kStructMemberAccessor<&EventStorePlan::hbaseMaster>,
      .presence = RequiredForHBaseOrSvn,
      .scope = Cluster,
      .testedBy = TestGroup::Hadoop,
+     .meaning = "`HOST:PORT` of the HBase master",
      .label = QT_TRANSLATE_NOOP("das", "HBase ma&ster"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets hbase.master in analytics-datasources.xml: host and port of the master.")},
@@ -290,12 +330,14 @@ constexpr Setting kEventStoreSettings[]{
      .presence = RequiredForHBaseOrSvn,
      .scope = Cluster,
      .testedBy = TestGroup::Hadoop,
+     .meaning = "list of the ZooKeeper hosts",
      .title = QT_TRANSLATE_NOOP("das", "ZooKeeper hosts")},
     {.key = "zookeeperPort"_L1,
      .accessor = kStructMemberAccessor<&EventStorePlan::zookeeperPort>,
      .presence = RequiredForHBaseOrSvn,
      .scope = Cluster,
      .testedBy = TestGroup::Hadoop,
+     .meaning = "the port of the ZooKeeper hosts. New plans have `2181`",
      .label = QT_TRANSLATE_NOOP("das", "P&ort"),
      .help = QT_TRANSLATE_NOOP("das",
                                "The port on all of these hosts, usually 2181. Sets "
@@ -307,12 +349,15 @@ constexpr Setting kEventStoreSettings[]{
      .presence = Optional,
      .scope = Cluster,
      .testedBy = TestGroup::Hadoop,
+     .meaning = "where HBase keeps its state in ZooKeeper. The default is `/hbase`",
      .title = QT_TRANSLATE_NOOP("das", "ZooKeeper path of HBase")},
     {.key = "hdfs"_L1,
      .accessor = kStructMemberAccessor<&EventStorePlan::hdfs>,
      .presence = Optional,
      .scope = Cluster,
      .testedBy = TestGroup::Hadoop,
+     .meaning =
+         "`hdfs://HOST:PORT`. DAS 3.0.0 needs it. With later versions, only `status` uses it",
      .label = QT_TRANSLATE_NOOP("das", "HDFS NameNod&e"),
      .help = QT_TRANSLATE_NOOP("das", "Sets fs.default.name in analytics-datasources.xml: hdfs://, "
                                       "host and port of the NameNode.")},
@@ -321,6 +366,9 @@ constexpr Setting kEventStoreSettings[]{
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .testedBy = TestGroup::Hadoop,
+     .meaning =
+         "the active and the standby NameNode, as a list of `HOST:PORT`. The nodes then [follow a "
+         "failover](../facts/event-store.md#hdfs). `hdfs` can name their nameservice",
      .label = QT_TRANSLATE_NOOP("das", "NameNodes for failover"),
      .help = QT_TRANSLATE_NOOP(
          "das", "If HDFS has an active and a standby NameNode, enter both as host:port, separated "
@@ -329,6 +377,7 @@ constexpr Setting kEventStoreSettings[]{
      .accessor = kStructMemberAccessor<&EventStorePlan::dfsDataDir>,
      .presence = Optional,
      .scope = Cluster,
+     .meaning = "HDFS's data folder, for DAS 3.0.0",
      .label = QT_TRANSLATE_NOOP("das", "&Data folder"),
      .help = QT_TRANSLATE_NOOP("das", "Sets dfs.data.dir in analytics-datasources.xml. Use the "
                                       "value from Hadoop's own configuration."),
@@ -337,6 +386,8 @@ constexpr Setting kEventStoreSettings[]{
      .accessor = kStructMemberAccessor<&EventStorePlan::eventRetentionDays>,
      .presence = OmittedIfDefault,
      .scope = FilesIfSet,
+     .meaning =
+         "for both kinds, [the number of days to keep events](later-changes.md#delete-old-events)",
      .label = QT_TRANSLATE_NOOP("das", "Days to &keep events"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Turns on purging in analytics-config.xml, which deletes older events at midnight "
@@ -348,6 +399,9 @@ constexpr Setting kEventStoreSettings[]{
      .presence = OmittedIfDefault,
      .scope = FilesIfSet,
      .testedBy = TestGroup::Databases,
+     .meaning = "for both kinds, `true` lets the stores create InnoDB tables on MySQL [where they "
+                "would use MyISAM](troubleshooting.md#purging-or-a-script-hangs-on-mysql). New "
+                "plans have `true`",
      .label = QT_TRANSLATE_NOOP("das", "Use InnoDB instead of M&yISAM"),
      .help = QT_TRANSLATE_NOOP("das", "Sets the category of the stores in analytics-config.xml. On "
                                       "MyISAM, purging and Spark scripts can hang, and many MySQL "
@@ -359,19 +413,24 @@ constexpr Setting kEventStoreSettings[]{
 constexpr Setting kHostAddressSetting{.key = {},
                                       .accessor = kStructMemberAccessor<&HostEntry::address>,
                                       .scope = Hosts,
-                                      .testedBy = TestGroup::Hadoop};
+                                      .testedBy = TestGroup::Hadoop,
+                                      .meaning = "the IP address of the host NAME, for a name that "
+                                                 "the nodes must resolve and that is not in DNS"};
 
 constexpr Setting kSyncSettings[]{
     {.key = "kind"_L1,
      .accessor = kEnumKeywordAccessor<&DeploymentSyncPlan::kind, kSyncKindKeywords>,
      .scope = Cluster,
      .testedBy = TestGroup::Subversion,
+     .meaning = "how artifacts get to all nodes: `svn` (through a Subversion repository) or "
+                "`none`. The next five keys apply only to `svn`",
      .title = QT_TRANSLATE_NOOP("das", "Deployment synchronizer")},
     {.key = "url"_L1,
      .accessor = kStructMemberAccessor<&DeploymentSyncPlan::url>,
      .presence = RequiredForHBaseOrSvn,
      .scope = Cluster,
      .testedBy = TestGroup::Subversion,
+     .meaning = "the URL of the Subversion repository",
      .label = QT_TRANSLATE_NOOP("das", "Repository &URL"),
      .help = QT_TRANSLATE_NOOP("das", "Sets SvnUrl in carbon.xml. All nodes must reach this URL."),
      .title = QT_TRANSLATE_NOOP("das", "Subversion URL")},
@@ -380,6 +439,7 @@ constexpr Setting kSyncSettings[]{
      .presence = RequiredForHBaseOrSvn,
      .scope = Cluster,
      .testedBy = TestGroup::Subversion,
+     .meaning = "the Subversion user",
      .label = QT_TRANSLATE_NOOP("das", "Use&r"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets SvnUser in carbon.xml. This user needs write access to the repository."),
@@ -389,6 +449,7 @@ constexpr Setting kSyncSettings[]{
      .presence = RequiredForHBaseOrSvn,
      .scope = Cluster,
      .testedBy = TestGroup::Subversion,
+     .meaning = "`true` gives each tenant its own folder in the repository",
      .label = QT_TRANSLATE_NOOP("das", "Append the &tenant ID to the URL"),
      .help = QT_TRANSLATE_NOOP(
          "das",
@@ -397,19 +458,22 @@ constexpr Setting kSyncSettings[]{
      .accessor = kStructMemberAccessor<&DeploymentSyncPlan::autoCommitNodeId>,
      .presence = RequiredForHBaseOrSvn,
      .scope = Cluster,
+     .meaning = "the `id` of the one node that commits artifacts to the repository",
      .label = QT_TRANSLATE_NOOP("das", "Committing no&de"),
      .help = QT_TRANSLATE_NOOP("das", "Turns on AutoCommit in carbon.xml of this node only. Deploy "
                                       "artifacts here; other nodes do not commit them.")},
     {.key = "clientJars"_L1,
      .accessor = kStructMemberAccessor<&DeploymentSyncPlan::clientJars>,
      .presence = Optional,
-     .scope = LocalPath},
+     .scope = LocalPath,
+     .meaning = "list of the SVN client libraries. They are copied to each node"},
 };
 
 constexpr Setting kClusterSettings[]{
     {.key = "domain"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::domain>,
      .scope = Cluster,
+     .meaning = "the cluster domain. Only nodes with the same domain form a cluster",
      .label = QT_TRANSLATE_NOOP("das", "Cluster &domain"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets the cluster domain in axis2.xml. Nodes with another domain do not join.")},
@@ -417,16 +481,26 @@ constexpr Setting kClusterSettings[]{
      .accessor = kEnumKeywordAccessor<&ClusterSettings::wellKnownMembers, kRoleKeywords>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
+     .meaning = "`receiver`, `indexer`, `analyzer` or `dashboard`. The nodes then list only the "
+                "nodes with this role as cluster members, instead of all nodes",
      .title = QT_TRANSLATE_NOOP("das", "Well-known members")},
     {.key = "membership"_L1,
      .accessor = kEnumKeywordAccessor<&ClusterSettings::membership, kMembershipKeywords>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
+     .meaning = "`wka` (the nodes find each other through a list of well-known addresses), or "
+                "`keep` to leave the membership scheme of the nodes as it is",
      .title = QT_TRANSLATE_NOOP("das", "Membership scheme")},
     {.key = "failoverSeconds"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::failoverSeconds>,
      .presence = OmittedIfDefault,
      .scope = FilesIfSet,
+     .meaning =
+         "the seconds after which [the other nodes take over](../facts/clustering.md#heartbeat) "
+         "from a host that no longer responds. New plans have `20`, which [has a "
+         "price](supported.md#what-is-lost-when-something-fails). Without this key, the product "
+         "waits ten minutes. The key also turns on the receivers' [start "
+         "delay](../facts/event-processing.md#start-delay)",
      .label = QT_TRANSLATE_NOOP("das", "&Failover time"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets the heartbeat timeout in hazelcast.properties, in seconds. Choose more than "
@@ -438,6 +512,9 @@ constexpr Setting kClusterSettings[]{
      .accessor = kStructMemberAccessor<&ClusterSettings::timeZone>,
      .presence = OmittedIfDefault,
      .scope = FilesIfSet,
+     .meaning = "[the time zone](later-changes.md#change-the-time-zone) of all servers and of "
+                "Spark's executors, such as `Europe/Berlin`. New plans have `UTC`. Without it, all "
+                "hosts must have the same zone",
      .label = QT_TRANSLATE_NOOP("das", "Time &zone"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets the time zone in wso2server.sh and spark-defaults.conf, such as UTC or "
@@ -447,6 +524,9 @@ constexpr Setting kClusterSettings[]{
      .accessor = kStructMemberAccessor<&ClusterSettings::closesEventPorts>,
      .presence = OmittedIfDefault,
      .scope = Hosts,
+     .meaning = "`true` lets the systemd unit [keep publishers "
+                "away](change-cluster.md#close-the-event-ports) from a receiver that it starts "
+                "after a reboot or a crash",
      .label = QT_TRANSLATE_NOOP("das", "Close the event ports when systemd starts a receiver"),
      .help = QT_TRANSLATE_NOOP("das",
                                "A starting receiver accepts events and loses them. After a reboot "
@@ -456,6 +536,8 @@ constexpr Setting kClusterSettings[]{
      .accessor = kStructMemberAccessor<&ClusterSettings::javaHome>,
      .presence = OmittedIfDefault,
      .scope = Hosts,
+     .meaning = "the folder of the JDK on the hosts. Without it, each server uses the Java of its "
+                "user. A change applies at the next restart",
      .label = QT_TRANSLATE_NOOP("das", "Java folder"),
      .help = QT_TRANSLATE_NOOP("das",
                                "The folder of the JDK on the hosts, which contains bin/java. Leave "
@@ -464,11 +546,15 @@ constexpr Setting kClusterSettings[]{
      .accessor = kStructMemberAccessor<&ClusterSettings::usesSecureVault>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
+     .meaning = "`true` says that the nodes already have [Secure "
+                "Vault](passwords.md#secure-vault). `import` sets it",
      .title = QT_TRANSLATE_NOOP("das", "Secure Vault")},
     {.key = "publicName"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::loadBalancerHostName>,
      .presence = OmittedIfDefault,
      .scope = FilesIfSet,
+     .meaning = "the host name of [a load balancer](services.md#a-load-balancer) in front of the "
+                "dashboards",
      .label = QT_TRANSLATE_NOOP("das", "P&ublic name"),
      .help = QT_TRANSLATE_NOOP(
          "das", "The host name of a load balancer in front of the dashboards. Leave it empty if "
@@ -480,10 +566,12 @@ constexpr Setting kSparkSettings[]{
      .accessor = kStructMemberAccessor<&SparkPlan::master>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
+     .meaning = "`spark://HOST:PORT` of an external Spark, `yarn-client` or `mesos`",
      .title = QT_TRANSLATE_NOOP("das", "External Spark master")},
     {.key = "masterCount"_L1,
      .accessor = kStructMemberAccessor<&SparkPlan::masterCount>,
      .scope = Cluster,
+     .meaning = "number of Spark masters. One is active, the others are on standby",
      .label = QT_TRANSLATE_NOOP("das", "Spark &masters"),
      .help = QT_TRANSLATE_NOOP("das", "Sets carbon.spark.master.count in spark-defaults.conf. "
                                       "Spark starts only when that many analyzers run."),
@@ -493,6 +581,8 @@ constexpr Setting kSparkSettings[]{
      .accessor = kStructMemberAccessor<&SparkPlan::symbolicLink>,
      .presence = Optional,
      .scope = FilesIfSet,
+     .meaning = "a link to the installation folder, with the same path on every analyzer. It is "
+                "not used if two analyzers share a host",
      .label = QT_TRANSLATE_NOOP("das", "Symbolic &link"),
      .help = QT_TRANSLATE_NOOP(
          "das",
@@ -503,6 +593,9 @@ constexpr Setting kSparkSettings[]{
      .accessor = kStructMemberAccessor<&SparkPlan::compressionCodec>,
      .presence = OmittedIfDefault,
      .scope = FilesIfSet,
+     .meaning = "`lzf`, `lz4` or `snappy`. New plans have `lzf`, because [Spark's default fails if "
+                "`/tmp` has `noexec`](../facts/spark.md#compression). Without this key, the "
+                "analyzers keep their codec",
      .title = QT_TRANSLATE_NOOP("das", "Compression codec of Spark")},
 };
 
@@ -511,6 +604,9 @@ constexpr Setting kEventProcessorSettings[]{
      .accessor = kStructMemberAccessor<&EventProcessorPlan::persistsState>,
      .presence = Optional,
      .scope = Cluster,
+     .meaning =
+         "`true` [saves the state of execution plans](../facts/event-processing.md#saved-state). "
+         "The default is `true`. New plans have `false`",
      .label = QT_TRANSLATE_NOOP("das", "Persist event-processing stat&e"),
      .help = QT_TRANSLATE_NOOP("das", "Sets persistence in event-processor.xml of the receivers. "
                                       "The server never deletes its files in cep_persistence.")},
@@ -521,17 +617,23 @@ constexpr Setting kSecuritySettings[]{
      .accessor = kStructMemberAccessor<&SecurityPlan::hasCustomAdminPassword>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
+     .meaning = "`true` gives all nodes [their own administrator "
+                "password](passwords.md#the-administrator-password). New plans have `true`",
      .label = QT_TRANSLATE_NOOP("das", "Set the administrator's pass&word"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Otherwise new nodes have the password of the product pack, which is admin.")},
     {.key = "adminLoginExists"_L1,
      .accessor = kStructMemberAccessor<&SecurityPlan::adminPasswordExists>,
      .presence = OmittedIfDefault,
-     .scope = Cluster},
+     .scope = Cluster,
+     .meaning = "DAS Setup enters `true` once that password exists, and then generates no other "
+                "one. Remove the key if you copy the plan for a new cluster"},
     {.key = "keystore"_L1,
      .accessor = kStructMemberAccessor<&SecurityPlan::keystore>,
      .presence = OmittedIfDefault,
      .scope = LocalPath,
+     .meaning = "the keystore with [the cluster's key pair](passwords.md#the-clusters-key-pair). "
+                "The value `new` means that it is still to be created",
      .label = QT_TRANSLATE_NOOP("das", "&Keystore"),
      .help = QT_TRANSLATE_NOOP("das", "The file with the cluster's private key. It replaces "
                                       "wso2carbon.jks on all nodes.")},
@@ -543,6 +645,8 @@ constexpr Setting kSshSettings[]{
      .accessor = kStructMemberAccessor<&SshPlan::user>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
+     .meaning = "the SSH user on the nodes' hosts. Your SSH configuration decides each `ssh` "
+                "setting that the plan omits",
      .label = QT_TRANSLATE_NOOP("das", "SSH user"),
      .help = QT_TRANSLATE_NOOP(
          "das",
@@ -552,6 +656,7 @@ constexpr Setting kSshSettings[]{
      .accessor = kStructMemberAccessor<&SshPlan::port>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
+     .meaning = "the SSH port of the hosts",
      .label = QT_TRANSLATE_NOOP("das", "SSH port"),
      .help = QT_TRANSLATE_NOOP(
          "das", "The SSH port of the nodes' hosts. With 0, your SSH configuration applies."),
@@ -562,6 +667,7 @@ constexpr Setting kSshSettings[]{
      .accessor = kStructMemberAccessor<&SshPlan::keyFile>,
      .presence = OmittedIfDefault,
      .scope = LocalPath,
+     .meaning = "the private key",
      .label = QT_TRANSLATE_NOOP("das", "Key file"),
      .help = QT_TRANSLATE_NOOP("das",
                                "The path of your private SSH key. It may be relative to the plan "
@@ -571,6 +677,7 @@ constexpr Setting kSshSettings[]{
      .accessor = kStructMemberAccessor<&SshPlan::jumpHost>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
+     .meaning = "the jump host as `[USER@]HOST[:PORT]`, or several with commas between them",
      .label = QT_TRANSLATE_NOOP("das", "Jump host"),
      .help = QT_TRANSLATE_NOOP("das",
                                "The host through which this computer reaches the nodes, such as "
@@ -581,6 +688,8 @@ constexpr Setting kSshSettings[]{
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .testedBy = TestGroup::Hadoop,
+     .meaning = "the user who owns the installation folders and runs the servers, if that is not "
+                "the SSH user",
      .label = QT_TRANSLATE_NOOP("das", "Run servers as"),
      .help = QT_TRANSLATE_NOOP(
          "das", "The user who owns the installation folders and runs the servers. DAS Setup "
@@ -591,16 +700,22 @@ constexpr Setting kSshSettings[]{
      .accessor = kStructMemberAccessor<&SshPlan::installsService>,
      .presence = OmittedIfDefault,
      .scope = Hosts,
+     .meaning = "`false` keeps a deployment from making the servers systemd services. The default "
+                "is `true`",
      .title = QT_TRANSLATE_NOOP("das", "systemd service")},
     {.key = "manageHostsFile"_L1,
      .accessor = kStructMemberAccessor<&SshPlan::managesHostsFile>,
      .presence = OmittedIfDefault,
      .scope = Hosts,
+     .meaning = "`false` leaves `/etc/hosts` unchanged. The names of the plan must then be in DNS. "
+                "The default is `true`",
      .title = QT_TRANSLATE_NOOP("das", "Names in the hosts file")},
     {.key = "timeoutSeconds"_L1,
      .accessor = kStructMemberAccessor<&SshPlan::timeoutSeconds>,
      .presence = OmittedIfDefault,
-     .scope = Hosts},
+     .scope = Hosts,
+     .meaning = "the seconds that a server may take to start, to join the cluster or to stop. The "
+                "default is `600`"},
 };
 
 constexpr Setting kNodeSettings[]{
@@ -608,6 +723,7 @@ constexpr Setting kNodeSettings[]{
      .accessor = kStructMemberAccessor<&NodePlan::id>,
      .scope = Cluster,
      .testedBy = TestGroup::Databases | TestGroup::LocalPorts,
+     .meaning = "the node's name in the plan",
      .label = QT_TRANSLATE_NOOP("das", "Node"),
      .help = QT_TRANSLATE_NOOP("das",
                                "A short name, such as receiver1. Its bundle has the same name.")},
@@ -615,11 +731,13 @@ constexpr Setting kNodeSettings[]{
      .accessor = kNodeRolesAccessor,
      .scope = Cluster,
      .testedBy = TestGroup::Databases | TestGroup::LocalPorts,
+     .meaning = "list of `receiver`, `indexer`, `analyzer`, `dashboard`",
      .title = QT_TRANSLATE_NOOP("das", "Roles")},
     {.key = "ip"_L1,
      .accessor = kStructMemberAccessor<&NodePlan::ip>,
      .scope = Cluster,
      .testedBy = TestGroup::LocalPorts,
+     .meaning = "the IP address at which the other nodes reach this node",
      .label = QT_TRANSLATE_NOOP("das", "Address"),
      .help = QT_TRANSLATE_NOOP("das", "Sets localMemberHost in axis2.xml. All other nodes must "
                                       "reach this address, so do not enter localhost.")},
@@ -627,6 +745,8 @@ constexpr Setting kNodeSettings[]{
      .accessor = kStructMemberAccessor<&NodePlan::port>,
      .scope = Cluster,
      .testedBy = TestGroup::LocalPorts,
+     .meaning = "the cluster port, on which the nodes connect to each other. The port offset is "
+                "not added to it. New plans have `4000`",
      .label = QT_TRANSLATE_NOOP("das", "Cluster port"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets localMemberPort in axis2.xml, without the port offset. Open this port "
@@ -636,6 +756,7 @@ constexpr Setting kNodeSettings[]{
      .presence = Optional,
      .scope = Cluster,
      .testedBy = TestGroup::LocalPorts,
+     .meaning = "a number that is added to the server's other ports",
      .label = QT_TRANSLATE_NOOP("das", "Port offset"),
      .help = QT_TRANSLATE_NOOP("das", "Sets Offset in carbon.xml, which is added to the server's "
                                       "ports. Nodes on one host need different offsets.")},
@@ -643,6 +764,7 @@ constexpr Setting kNodeSettings[]{
      .accessor = kStructMemberAccessor<&NodePlan::heapSize>,
      .presence = OmittedIfDefault,
      .scope = FilesIfSet,
+     .meaning = "the most memory that the server may use, such as `4g` or `2048m`",
      .label = QT_TRANSLATE_NOOP("das", "Heap size"),
      .help = QT_TRANSLATE_NOOP("das", "Sets -Xmx in wso2server.sh, such as 4g or 2048m. Leave it "
                                       "empty to keep the size that is there.")},
@@ -650,16 +772,19 @@ constexpr Setting kNodeSettings[]{
      .accessor = kStructMemberAccessor<&NodePlan::javaHome>,
      .presence = OmittedIfDefault,
      .scope = Hosts,
+     .meaning = "the folder of the JDK on this node's host, if it differs from `cluster/javaHome`",
      .title = QT_TRANSLATE_NOOP("das", "Java folder")},
     {.key = "hostName"_L1,
      .accessor = kStructMemberAccessor<&NodePlan::hostName>,
      .scope = FilesIfSet,
+     .meaning = "the host name under which users reach the node",
      .label = QT_TRANSLATE_NOOP("das", "Host name"),
      .help = QT_TRANSLATE_NOOP("das", "Sets HostName in carbon.xml, which appears in links. Users "
                                       "and clients must resolve it.")},
     {.key = "managementHostName"_L1,
      .accessor = kStructMemberAccessor<&NodePlan::managementHostName>,
      .scope = FilesIfSet,
+     .meaning = "the host name of the management console",
      .label = QT_TRANSLATE_NOOP("das", "Management host name"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets MgtHostName in carbon.xml: the host name of the management console.")},
@@ -668,6 +793,7 @@ constexpr Setting kNodeSettings[]{
      .presence = Optional,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "the name of the database for the node's local registry",
      .label = QT_TRANSLATE_NOOP("das", "Database"),
      .help = QT_TRANSLATE_NOOP(
          "das",
@@ -678,34 +804,45 @@ constexpr Setting kNodeSettings[]{
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "the user of that database, if it differs from the user of `databases/local`",
      .title = QT_TRANSLATE_NOOP("das", "Database user")},
     {.key = "databaseSchema"_L1,
      .accessor = kStructMemberAccessor<&NodePlan::databaseSchema>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "the schema in that database, on PostgreSQL",
      .title = QT_TRANSLATE_NOOP("das", "Schema")},
     {.key = "databaseUrl"_L1,
      .accessor = kStructMemberAccessor<&NodePlan::databaseUrl>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .testedBy = TestGroup::Databases,
+     .meaning = "the complete JDBC URL of that database",
      .title = QT_TRANSLATE_NOOP("das", "JDBC URL")},
     {.key = "home"_L1,
      .accessor = kStructMemberAccessor<&NodePlan::home>,
      .scope = Cluster,
      .testedBy = TestGroup::LocalPorts,
+     .meaning = "the installation folder. For Enterprise Integrator, this is the top folder of the "
+                "pack. Give all analyzers [the same one](../facts/spark.md#different-folders). If "
+                "you change it, the node [takes nothing "
+                "along](update-pack.md#if-you-change-the-installation-folder-in-the-plan)",
      .label = QT_TRANSLATE_NOOP("das", "Installation folder"),
      .help = QT_TRANSLATE_NOOP(
          "das", "The folder on the node that contains the unpacked product pack (DAS_HOME).")},
     {.key = "localFolder"_L1,
      .accessor = kStructMemberAccessor<&NodePlan::localFolder>,
      .presence = OmittedIfDefault,
-     .scope = LocalPath},
+     .scope = LocalPath,
+     .meaning =
+         "the folder on this computer that `deploy --local` configures, if that is not `home`"},
     {.key = "like"_L1,
      .accessor = kStructMemberAccessor<&NodePlan::templateNodeId>,
      .presence = OmittedIfDefault,
      .scope = ThisComputer,
+     .meaning =
+         "the `id` of the node that a [new node](existing-cluster.md#add-or-replace-a-node) copies",
      .label = QT_TRANSLATE_NOOP("das", "Settings from"),
      .help = QT_TRANSLATE_NOOP(
          "das",
@@ -713,11 +850,16 @@ constexpr Setting kNodeSettings[]{
     {.key = "importedFrom"_L1,
      .accessor = kStructMemberAccessor<&NodePlan::importedFrom>,
      .presence = OmittedIfDefault,
-     .scope = ThisComputer},
+     .scope = ThisComputer,
+     .meaning = "`import` enters the folder, or `HOST:FOLDER`, from which the node was imported. "
+                "Its changes start from [its own files](existing-cluster.md#without-ssh), and "
+                "never from the product pack"},
     {.key = "imported"_L1,
      .accessor = kStructMemberAccessor<&NodePlan::importedSettings>,
      .presence = OmittedIfDefault,
-     .scope = ThisComputer},
+     .scope = ThisComputer,
+     .meaning = "`import` enters the optional settings that the node had, and what it keeps in the "
+                "HA mode. Leave it as it is"},
 };
 
 } // namespace

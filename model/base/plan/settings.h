@@ -52,6 +52,9 @@ struct Setting {
     SettingScope scope;
     /// The connection tests whose results a change of the setting outdates.
     TestGroups testedBy = {};
+    /// The key's text in resources/guide/plan-file.md, in Markdown. tst_documents records the
+    /// table.
+    const char *meaning;
     /// The untranslated label of the input field. An ampersand marks the keyboard mnemonic.
     const char *label = nullptr;
     /// The untranslated help text, which explains what the setting configures.
