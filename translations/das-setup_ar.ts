@@ -9413,14 +9413,6 @@
         <translation>تبقى قواعد البيانات القديمة كما هي، ولا ينسخ DAS Setup أي بيانات.</translation>
     </message>
     <message>
-        <source>The datasources get these pool settings, to survive failures of the database: %1</source>
-        <translation>تحصل مصادر البيانات على إعدادات المجمّع هذه لتتحمل أعطال قاعدة البيانات: %1</translation>
-    </message>
-    <message>
-        <source>The JDBC URLs get the parameter %1.</source>
-        <translation>تُضاف المعلمة %1 إلى عناوين JDBC.</translation>
-    </message>
-    <message>
         <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
         <translation>يحصل خادم سبق تشغيله على قواعد بيانات أخرى، ولن يعرض محتوى القديمة. لنسخ أحداثه ومستخدميه ولوحاته، اتبع صفحة &quot;From one server to a cluster&quot; في الدليل.</translation>
     </message>
@@ -13518,6 +13510,30 @@
         <source>Failover time in seconds</source>
         <translation>مهلة تجاوز الفشل بالثواني</translation>
     </message>
+    <message>
+        <source>Correct these files, and repeat the command.</source>
+        <translation>صحّح هذه الملفات، ثم أعد الأمر.</translation>
+    </message>
+    <message>
+        <source>it has reached its time limit</source>
+        <translation>بلغ مهلته الزمنية</translation>
+    </message>
+    <message>
+        <source>exit code %1</source>
+        <translation>رمز الخروج %1</translation>
+    </message>
+    <message>
+        <source>This entry cannot be read, so its change and its steps are unknown.</source>
+        <translation>تتعذر قراءة هذا الإدخال، لذا فتغييره وخطواته غير معروفة.</translation>
+    </message>
+    <message>
+        <source>An entry in the list of earlier sets cannot be read. The runbook names it, but not its steps.</source>
+        <translation>تتعذر قراءة إدخال في قائمة المجموعات السابقة. يذكره دليل التشغيل، لكن دون خطواته.</translation>
+    </message>
+    <message>
+        <source>The file is %1.</source>
+        <translation>الملف هو %1.</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14531,6 +14547,13 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
+    <name>das::DeployMethodChooser</name>
+    <message>
+        <source>Way to deploy</source>
+        <translation>طريقة النشر</translation>
+    </message>
+</context>
+<context>
     <name>das::DeployPage</name>
     <message>
         <source>Failed</source>
@@ -14744,13 +14767,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>How to take this change back</source>
         <translation>كيفية التراجع عن هذا التغيير</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployMethodChooser</name>
-    <message>
-        <source>Way to deploy</source>
-        <translation>طريقة النشر</translation>
     </message>
 </context>
 <context>

@@ -9289,14 +9289,6 @@
         <translation>Die alten Datenbanken bleiben unberührt, und DAS Setup kopiert keine Daten.</translation>
     </message>
     <message>
-        <source>The datasources get these pool settings, to survive failures of the database: %1</source>
-        <translation>Die Datenquellen erhalten diese Pool-Einstellungen, um Ausfälle der Datenbank zu überstehen: %1</translation>
-    </message>
-    <message>
-        <source>The JDBC URLs get the parameter %1.</source>
-        <translation>Die JDBC-URLs erhalten den Parameter %1.</translation>
-    </message>
-    <message>
         <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
         <translation>Ein bereits genutzter Server erhält andere Datenbanken und zeigt den Inhalt der alten nicht mehr. Um Ereignisse, Benutzer und Dashboards zu kopieren, folgen Sie der Seite „From one server to a cluster“ der Anleitung.</translation>
     </message>
@@ -13326,6 +13318,30 @@
         <source>Failover time in seconds</source>
         <translation>Failover-Zeit in Sekunden</translation>
     </message>
+    <message>
+        <source>Correct these files, and repeat the command.</source>
+        <translation>Korrigieren Sie diese Dateien, und wiederholen Sie den Befehl.</translation>
+    </message>
+    <message>
+        <source>it has reached its time limit</source>
+        <translation>das Zeitlimit wurde erreicht</translation>
+    </message>
+    <message>
+        <source>exit code %1</source>
+        <translation>Exit-Code %1</translation>
+    </message>
+    <message>
+        <source>This entry cannot be read, so its change and its steps are unknown.</source>
+        <translation>Dieser Eintrag ist nicht lesbar, daher sind seine Änderung und seine Schritte unbekannt.</translation>
+    </message>
+    <message>
+        <source>An entry in the list of earlier sets cannot be read. The runbook names it, but not its steps.</source>
+        <translation>Ein Eintrag in der Liste der früheren Bundle-Sätze ist nicht lesbar. Das Runbook nennt ihn, aber nicht seine Schritte.</translation>
+    </message>
+    <message>
+        <source>The file is %1.</source>
+        <translation>Die Datei ist %1.</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14263,6 +14279,13 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     </message>
 </context>
 <context>
+    <name>das::DeployMethodChooser</name>
+    <message>
+        <source>Way to deploy</source>
+        <translation>Art der Bereitstellung</translation>
+    </message>
+</context>
+<context>
     <name>das::DeployPage</name>
     <message>
         <source>Failed</source>
@@ -14464,13 +14487,6 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     <message>
         <source>How to take this change back</source>
         <translation>So nehmen Sie diese Änderung zurück</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployMethodChooser</name>
-    <message>
-        <source>Way to deploy</source>
-        <translation>Art der Bereitstellung</translation>
     </message>
 </context>
 <context>

@@ -9289,14 +9289,6 @@
         <translation>Las bases de datos anteriores quedan intactas y DAS Setup no copia datos.</translation>
     </message>
     <message>
-        <source>The datasources get these pool settings, to survive failures of the database: %1</source>
-        <translation>Las fuentes de datos reciben estos ajustes del pool para superar fallos de la base de datos: %1</translation>
-    </message>
-    <message>
-        <source>The JDBC URLs get the parameter %1.</source>
-        <translation>Las URL JDBC reciben el parámetro %1.</translation>
-    </message>
-    <message>
         <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
         <translation>Un servidor ya usado recibe otras bases de datos y deja de mostrar el contenido de las anteriores. Para copiar sus eventos, usuarios y paneles, siga la página «From one server to a cluster» de la guía.</translation>
     </message>
@@ -13326,6 +13318,30 @@
         <source>Failover time in seconds</source>
         <translation>Tiempo de conmutación en segundos</translation>
     </message>
+    <message>
+        <source>Correct these files, and repeat the command.</source>
+        <translation>Corrija estos archivos y repita el comando.</translation>
+    </message>
+    <message>
+        <source>it has reached its time limit</source>
+        <translation>ha alcanzado su límite de tiempo</translation>
+    </message>
+    <message>
+        <source>exit code %1</source>
+        <translation>código de salida %1</translation>
+    </message>
+    <message>
+        <source>This entry cannot be read, so its change and its steps are unknown.</source>
+        <translation>Esta entrada no se puede leer, por lo que se desconocen su cambio y sus pasos.</translation>
+    </message>
+    <message>
+        <source>An entry in the list of earlier sets cannot be read. The runbook names it, but not its steps.</source>
+        <translation>Una entrada de la lista de conjuntos anteriores no se puede leer. El runbook la menciona, pero no sus pasos.</translation>
+    </message>
+    <message>
+        <source>The file is %1.</source>
+        <translation>El archivo es %1.</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14263,6 +14279,13 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     </message>
 </context>
 <context>
+    <name>das::DeployMethodChooser</name>
+    <message>
+        <source>Way to deploy</source>
+        <translation>Forma de desplegar</translation>
+    </message>
+</context>
+<context>
     <name>das::DeployPage</name>
     <message>
         <source>Failed</source>
@@ -14464,13 +14487,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     <message>
         <source>How to take this change back</source>
         <translation>Cómo deshacer este cambio</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployMethodChooser</name>
-    <message>
-        <source>Way to deploy</source>
-        <translation>Forma de desplegar</translation>
     </message>
 </context>
 <context>

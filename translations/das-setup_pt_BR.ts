@@ -9289,14 +9289,6 @@
         <translation>Os bancos antigos ficam intactos, e o DAS Setup não copia dados.</translation>
     </message>
     <message>
-        <source>The datasources get these pool settings, to survive failures of the database: %1</source>
-        <translation>As fontes de dados recebem estas configurações de pool para resistir a falhas do banco: %1</translation>
-    </message>
-    <message>
-        <source>The JDBC URLs get the parameter %1.</source>
-        <translation>As URLs JDBC recebem o parâmetro %1.</translation>
-    </message>
-    <message>
         <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
         <translation>Um servidor já usado recebe outros bancos de dados e deixa de mostrar o conteúdo dos antigos. Para copiar seus eventos, usuários e painéis, siga a página “From one server to a cluster” do guia.</translation>
     </message>
@@ -13326,6 +13318,30 @@
         <source>Failover time in seconds</source>
         <translation>Tempo de failover em segundos</translation>
     </message>
+    <message>
+        <source>Correct these files, and repeat the command.</source>
+        <translation>Corrija estes arquivos e repita o comando.</translation>
+    </message>
+    <message>
+        <source>it has reached its time limit</source>
+        <translation>o limite de tempo foi atingido</translation>
+    </message>
+    <message>
+        <source>exit code %1</source>
+        <translation>código de saída %1</translation>
+    </message>
+    <message>
+        <source>This entry cannot be read, so its change and its steps are unknown.</source>
+        <translation>Não é possível ler esta entrada, por isso sua alteração e suas etapas são desconhecidas.</translation>
+    </message>
+    <message>
+        <source>An entry in the list of earlier sets cannot be read. The runbook names it, but not its steps.</source>
+        <translation>Não é possível ler uma entrada da lista de conjuntos anteriores. O runbook a menciona, mas não suas etapas.</translation>
+    </message>
+    <message>
+        <source>The file is %1.</source>
+        <translation>O arquivo é %1.</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14263,6 +14279,13 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
 </context>
 <context>
+    <name>das::DeployMethodChooser</name>
+    <message>
+        <source>Way to deploy</source>
+        <translation>Forma de implantar</translation>
+    </message>
+</context>
+<context>
     <name>das::DeployPage</name>
     <message>
         <source>Failed</source>
@@ -14464,13 +14487,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>How to take this change back</source>
         <translation>Como desfazer esta alteração</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployMethodChooser</name>
-    <message>
-        <source>Way to deploy</source>
-        <translation>Forma de implantar</translation>
     </message>
 </context>
 <context>

@@ -9258,14 +9258,6 @@
         <translation>旧数据库保持不变，DAS Setup 不复制任何数据。</translation>
     </message>
     <message>
-        <source>The datasources get these pool settings, to survive failures of the database: %1</source>
-        <translation>数据源将获得这些连接池设置，以应对数据库故障：%1</translation>
-    </message>
-    <message>
-        <source>The JDBC URLs get the parameter %1.</source>
-        <translation>JDBC URL 将添加参数 %1。</translation>
-    </message>
-    <message>
         <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
         <translation>已运行过的服务器将改用其他数据库，不再显示旧数据库的内容。要复制其事件、用户和仪表板，请参阅指南中的“From one server to a cluster”页面。</translation>
     </message>
@@ -13278,6 +13270,30 @@
         <source>Failover time in seconds</source>
         <translation>故障转移时间（秒）</translation>
     </message>
+    <message>
+        <source>Correct these files, and repeat the command.</source>
+        <translation>请更正这些文件，然后重新运行命令。</translation>
+    </message>
+    <message>
+        <source>it has reached its time limit</source>
+        <translation>已达到时间限制</translation>
+    </message>
+    <message>
+        <source>exit code %1</source>
+        <translation>退出码 %1</translation>
+    </message>
+    <message>
+        <source>This entry cannot be read, so its change and its steps are unknown.</source>
+        <translation>无法读取此条目，因此其更改和步骤未知。</translation>
+    </message>
+    <message>
+        <source>An entry in the list of earlier sets cannot be read. The runbook names it, but not its steps.</source>
+        <translation>无法读取以往批次列表中的一个条目。操作手册会列出该条目，但不含其步骤。</translation>
+    </message>
+    <message>
+        <source>The file is %1.</source>
+        <translation>该文件为 %1。</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14196,6 +14212,13 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
+    <name>das::DeployMethodChooser</name>
+    <message>
+        <source>Way to deploy</source>
+        <translation>部署方式</translation>
+    </message>
+</context>
+<context>
     <name>das::DeployPage</name>
     <message>
         <source>Failed</source>
@@ -14394,13 +14417,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>How to take this change back</source>
         <translation>如何撤销此更改</translation>
-    </message>
-</context>
-<context>
-    <name>das::DeployMethodChooser</name>
-    <message>
-        <source>Way to deploy</source>
-        <translation>部署方式</translation>
     </message>
 </context>
 <context>
