@@ -116,9 +116,11 @@ das_add_model_library(output
 target_link_libraries(das_output
     PUBLIC das_support das_plan das_profile das_pack das_change das_prerequisites
     PRIVATE das_rules das_drawing das_keys das_records das_document das_resources)
+# The diff library dtl 1.20 has an error in a template function that is never called.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    # The diff library dtl 1.20 has an error in a template function that is never called.
     target_compile_options(das_output PRIVATE -Wno-template-body)
+else()
+    target_compile_options(das_output PRIVATE -fdelayed-template-parsing -Wno-delayed-template-parsing-in-cxx20)
 endif()
 
 add_subdirectory(services) # This folder has its own file, because it also builds helper programs.

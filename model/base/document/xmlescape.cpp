@@ -66,8 +66,9 @@ QString withCharacterReferences(const SourceText &targetFile, const QString &tex
         if (targetFile.canEncode(character))
             result += character;
         else
-            result += characterReference(
-                isSurrogatePair ? QChar::surrogateToUcs4(text[i], text[i + 1]) : text[i].unicode());
+            result +=
+                characterReference(isSurrogatePair ? QChar::surrogateToUcs4(text[i], text[i + 1])
+                                                   : char32_t(text[i].unicode()));
         i += isSurrogatePair ? 1 : 0;
     }
     return result;

@@ -22,9 +22,9 @@ struct JsonNode {
     qint64 integerValue = 0;
     double realValue = 0;
     QString text = {};
-    std::vector<JsonNode> items = {};     ///< The elements of a JSON array.
-    std::vector<JsonMember> members = {}; ///< The members of a JSON object, in file order.
-    int line = 0;                         ///< The 1-based line on which the value begins.
+    std::vector<JsonNode> items = {}; ///< The elements of a JSON array.
+    std::vector<JsonMember> members;  ///< The members of a JSON object, in file order.
+    int line = 0;                     ///< The 1-based line on which the value begins.
     /// The keys under which the file has this object, such as "mysql/databases". It is set only if
     /// a migration has moved the object, so that an error names what the user sees.
     QString keyPathInFile = {};

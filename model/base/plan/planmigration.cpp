@@ -16,7 +16,7 @@ JsonNode *findMemberValue(JsonNode &object, QStringView key)
 /// Removes the member `key` from `object`, and returns its value or else an empty object.
 JsonNode takeMemberValue(JsonNode &object, QStringView key)
 {
-    JsonNode value{.kind = JsonNode::Kind::Object, .line = object.line};
+    JsonNode value{.kind = JsonNode::Kind::Object, .members = {}, .line = object.line};
     if (JsonNode *found = findMemberValue(object, key))
         value = std::move(*found);
     std::erase_if(object.members, [key](const JsonMember &member) { return member.key == key; });
@@ -30,7 +30,7 @@ void prependMember(JsonNode &object, const QString &key, JsonNode value)
 
 JsonNode objectWithMember(const QString &key, JsonNode value)
 {
-    JsonNode object{.kind = JsonNode::Kind::Object, .line = value.line};
+    JsonNode object{.kind = JsonNode::Kind::Object, .members = {}, .line = value.line};
     prependMember(object, key, std::move(value));
     return object;
 }
@@ -44,7 +44,8 @@ void separateConnectionsFromDatabases(JsonNode &plan)
     JsonNode databases = takeMemberValue(server, u"databases");
     server.keyPathInFile = u"mysql"_s;
     databases.keyPathInFile = u"mysql/databases"_s;
-    const JsonNode mySql{.kind = JsonNode::Kind::Text, .text = u"mysql"_s, .line = server.line};
+    const JsonNode mySql{
+        .kind = JsonNode::Kind::Text, .text = u"mysql"_s, .members = {}, .line = server.line};
     for (JsonMember &database : databases.members) {
         if (!databaseKeys.contains(database.key))
             continue;

@@ -4,6 +4,7 @@
 #include "frame/widgets/controls.h"
 
 #include <QKeyEvent>
+#include <QLabel>
 #include <QLineEdit>
 #include <QPainter>
 #include <QPushButton>
