@@ -293,7 +293,7 @@ Result<QList<TextEdit>> planHeapSizeEdit(const SourceText &source, const EditOp 
         heapSizeInMegabytes(op.value))
         return fail(Text::tr("Java does not start with less than %1; enter a larger heap size")
                         .arg(u"-Xms"_s + spanTextOrEmpty(source, initialHeapSizeSpan)),
-                    source.file(), source.lineAt(initialHeapSizeSpan->begin));
+                    source.file(), source.lineAt(initialHeapSizeSpan.value().begin));
     return QList<TextEdit>{maxHeapSizeSpan
                                ? TextEdit{*maxHeapSizeSpan, op.value}
                                : javaOptionInsertionEdit(source, *command, op.location + op.value)};

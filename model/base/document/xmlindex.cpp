@@ -315,7 +315,7 @@ std::shared_ptr<const XmlIndex> XmlIndex::copyWithPendingEdit(const TextEdit &ed
 
 std::optional<XmlIndex> XmlIndex::indexAfterPendingEdit(const SourceText &editedText) const
 {
-    const auto [begin, end] = m_pendingEdit->span;
+    const auto [begin, end] = m_pendingEdit.value().span;
     const auto followingElement =
         std::ranges::lower_bound(m_elements, begin, {}, [](const XmlElement &candidate) {
             return candidate.startTag.begin;
@@ -330,7 +330,7 @@ std::optional<XmlIndex> XmlIndex::indexAfterPendingEdit(const SourceText &edited
     if (begin >= span.end || end > span.end || !oldElement.children.isEmpty() ||
         hasCommentsOrInstructions)
         return std::nullopt;
-    const qsizetype lengthChange = m_pendingEdit->replacement.size() - (end - begin);
+    const qsizetype lengthChange = m_pendingEdit.value().replacement.size() - (end - begin);
     const Result<XmlIndex> reparsedElement =
         XmlIndexBuilder(editedText,
                         editedText.text().sliced(span.begin, span.end - span.begin + lengthChange))

@@ -106,8 +106,9 @@ std::optional<DatabaseUrl> readPostgreSqlUrl(const QString &url)
 {
     static const QRegularExpression schema(u"(?:\\A|&)currentSchema=(\\w+)(?=&|\\z)"_s);
     std::optional<DatabaseUrl> urlComponents = readMySqlStyleUrl(url);
-    if (const QRegularExpressionMatch match =
-            schema.match(urlComponents ? urlComponents->options : QString());
+    if (!urlComponents)
+        return std::nullopt;
+    if (const QRegularExpressionMatch match = schema.match(urlComponents->options);
         match.hasMatch()) {
         urlComponents->schema = match.captured(1);
         urlComponents->options.remove(match.capturedStart(), match.capturedLength());

@@ -35,6 +35,7 @@ public:
 
     // RapidJSON calls the following functions for the tokens that it parses. It requires these
     // exact names, which is why they start with a capital letter.
+    // NOLINTBEGIN(bugprone-derived-method-shadowing-base-method)
     bool Null()
     {
         addNode(JsonNode::Kind::Null);
@@ -74,6 +75,7 @@ public:
     bool EndObject(rapidjson::SizeType) { return closeContainer(); }
     bool StartArray() { return openContainer(JsonNode::Kind::Array); }
     bool EndArray(rapidjson::SizeType) { return closeContainer(); }
+    // NOLINTEND(bugprone-derived-method-shadowing-base-method)
 
 private:
     /// Returns the line number of the JSON token that the parser has just read.

@@ -61,9 +61,9 @@ constexpr std::size_t kMaxNodesPerPlan = 5000;
 /// visitor that visitPlanSection() calls for each member of the struct.
 class PlanSectionReader {
 public:
-    PlanSectionReader(ReadErrorRecorder &errorRecorder, const JsonNode &node, QString path)
+    PlanSectionReader(ReadErrorRecorder &errorRecorder, const JsonNode &node, const QString &path)
         : m_errorRecorder(errorRecorder),
-          m_objectKeyPath(node.keyPathInFile.isEmpty() ? std::move(path) : node.keyPathInFile),
+          m_objectKeyPath(node.keyPathInFile.isEmpty() ? path : node.keyPathInFile),
           m_object(node.kind == JsonNode::Kind::Object ? &node : nullptr),
           m_line(node.line)
     {

@@ -150,7 +150,8 @@ QStringList optionalSettingsOfNode(const ClusterPlan &plan, qsizetype nodeIndex)
 {
     QStringList settings;
     for (const QString &key : optionalSettingKeys()) {
-        const QVariant value = valueAt(plan, planKeyOfOptionalSetting(key, nodeIndex))->value;
+        const QVariant value =
+            valueAt(plan, planKeyOfOptionalSetting(key, nodeIndex)).value().value;
         if (value != QVariant(value.metaType()))
             settings.append(key + u'=' + valueToText(value));
     }
@@ -201,7 +202,8 @@ ClusterPlan withImportedSettings(ClusterPlan plan, qsizetype nodeIndex, const QS
         if (!optionalSettingKeys().contains(key))
             continue;
         const QString planKey = planKeyOfOptionalSetting(key, nodeIndex);
-        if (const QVariant value = valueFromText(setting.section(u'=', 1), *valueAt(plan, planKey));
+        if (const QVariant value =
+                valueFromText(setting.section(u'=', 1), valueAt(plan, planKey).value());
             value.isValid())
             setValueAt(plan, planKey, value);
     }

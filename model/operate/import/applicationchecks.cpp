@@ -47,8 +47,8 @@ void compareDeployedArtifacts(ImportState &state)
         QMap<QString, QStringList> missingArtifactsByReferenceNode;
         QMap<QString, QStringList> differingArtifactsByReferenceNode;
         for (const auto &[path, reference] : baselineByPath.asKeyValueRange()) {
-            const auto artifactHashOnNode = home.artifactHashes->constFind(path);
-            if (artifactHashOnNode == home.artifactHashes->cend())
+            const auto artifactHashOnNode = home.artifactHashes.value().constFind(path);
+            if (artifactHashOnNode == home.artifactHashes.value().cend())
                 missingArtifactsByReferenceNode[reference.nodeId].append(
                     relativeArtifactPath(path));
             else if (!artifactHashOnNode->isEmpty() && *artifactHashOnNode != reference.hash)

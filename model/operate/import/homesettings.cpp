@@ -20,7 +20,7 @@ void storeValueInPlan(ImportState &state, const QString &planKey,
                       const ConfigValue &configuredValue)
 {
     state.fileLocationByPlanKey.insert(planKey, configuredValue.place);
-    const PlanValue currentPlanValue = *valueAt(state.plan, planKey);
+    const PlanValue currentPlanValue = valueAt(state.plan, planKey).value();
     if (const QVariant value = valueFromText(configuredValue.text, currentPlanValue);
         value.isValid())
         return setValueAt(state.plan, planKey, value);

@@ -276,13 +276,13 @@ bool adoptStoredPlan(ImportState &state)
     const auto anyHome = std::ranges::find_if(std::as_const(state.homes), hasPlan);
     if (anyHome == state.homes.cend())
         return false;
-    const NodeAgreement agreement = compareImportedNodes(state, *anyHome->storedPlan);
+    const NodeAgreement agreement = compareImportedNodes(state, anyHome->storedPlan.value());
     Homes witnesses;
     for (const ImportedInstallation &home : std::as_const(state.homes)) {
         if (hasPlan(home) && agreement.referenceNodes.contains(home.id))
             witnesses.append(&home);
     }
-    ClusterPlan plan = *(witnesses.isEmpty() ? *anyHome : *witnesses.first()).storedPlan;
+    ClusterPlan plan = (witnesses.isEmpty() ? *anyHome : *witnesses.first()).storedPlan.value();
     state.plan.name = plan.name;
     keepStoredPoolSettings(state);
     keepStoredHostSettings(state);

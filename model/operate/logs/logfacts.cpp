@@ -373,6 +373,7 @@ PatternsByLogger compilePatternsByLogger()
 QByteArray literalPrefixOfPattern(const LogLinePattern &row)
 {
     const std::string_view pattern(row.pattern + (*row.pattern == '^' ? 1 : 0));
+    // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): the length follows.
     return {pattern.data(),
             qsizetype(std::min(pattern.size(), pattern.find_first_of("\\()[]{}.*+?|$")))};
 }
@@ -461,6 +462,7 @@ bool mayBeRelevantLogEvent(const LogLineFields &head)
     if (head.level >= LogLevel::Warn)
         return true;
     const std::string_view name = head.logger.substr(head.logger.rfind('.') + 1);
+    // NOLINTNEXTLINE(bugprone-suspicious-stringview-data-usage): the length follows.
     const auto found = parts.constFind(QByteArray::fromRawData(name.data(), std::ssize(name)));
     return found != parts.constEnd() &&
            std::ranges::any_of(*found, [&head](const QByteArray &part) {

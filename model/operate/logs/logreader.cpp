@@ -262,8 +262,8 @@ QList<LogEvent> LogReader::pending() const
 
 LogEvent LogReader::pendingEvent() const
 {
-    return decodeLogEvent(*parseFirstLineOfEvent(m_firstLineText), {m_file, m_firstLineNumber},
-                          m_eventContinuationLines);
+    return decodeLogEvent(parseFirstLineOfEvent(m_firstLineText).value(),
+                          {m_file, m_firstLineNumber}, m_eventContinuationLines);
 }
 
 void LogReader::processLine(std::string_view line, const LogEventHandler &handleEvent)

@@ -29,7 +29,7 @@ QDeadlineTimer nextFullMinute(std::chrono::seconds lead)
     constexpr int kFirstSecond = 3;
     constexpr int kToleratedSeconds = 3;
     const auto elapsed = (QTime::currentTime().second() + lead.count() + 60 - kFirstSecond) % 60;
-    return QDeadlineTimer(std::chrono::seconds(elapsed < kToleratedSeconds ? 0 : 60 - elapsed));
+    return {std::chrono::seconds(elapsed < kToleratedSeconds ? 0 : 60 - elapsed)};
 }
 
 QString reportedValue(const NodeOutput &output, QLatin1StringView key)

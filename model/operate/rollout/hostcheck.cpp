@@ -28,11 +28,13 @@ HostCheckMessage parseHostCheckMessage(bool isError, const QString &text)
         if (text[i] == kStart && depth++ == 0) {
             message.problem = translatedHostCheckText(text.first(firstEnd + 1));
             fields = QStringList(QString());
-        } else if (text[i] == kEnd && depth > 0 && --depth == 0) {
+        } else if (text[i] == kEnd && depth == 1) {
+            depth = 0;
             firstEnd = firstEnd < 0 ? i : firstEnd;
         } else if (text[i] == u'\t' && depth == 1) {
             fields.append(QString());
         } else if (depth > 0) {
+            depth -= text[i] == kEnd ? 1 : 0;
             fields.last().append(text[i]);
         }
     }

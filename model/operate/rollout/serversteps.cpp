@@ -147,6 +147,7 @@ QList<NodeOutput> runStepsInParallel(Rollout &run, const StepBatch &batch)
         recordBeginningOfIndexGap(run);
     if (const NodeResult<> closed = run.eventPorts.closeFor(batch); !closed) {
         const NodeOutput refusal{.failure = closed.error(), .exitCode = kRefusedExitCode};
+        // NOLINTNEXTLINE(modernize-return-braced-init-list): braces would suggest two elements.
         return QList<NodeOutput>(batch.size(), refusal);
     }
     QList<StepCommand> steps;

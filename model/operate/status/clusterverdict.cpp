@@ -89,9 +89,9 @@ QList<NodeLogAssessment> evaluateClusterLogs(const ProductProfile &profile, cons
     Q_ASSERT(nodes.size() == plan.nodes.size());
     const ClusterMembershipGraph membershipGraph(plan, nodes, processes);
     qint64 newestLogTime = 0;
-    for (qsizetype index = 0; index < nodes.size(); ++index) {
-        if (nodes[index])
-            newestLogTime = std::max(newestLogTime, logTimeToSeconds(nodes[index]->last.time));
+    for (const auto &facts : nodes) {
+        if (facts)
+            newestLogTime = std::max(newestLogTime, logTimeToSeconds(facts->last.time));
     }
     QList<NodeLogAssessment> nodeAssessments(nodes.size());
     for (qsizetype index = 0; index < nodes.size(); ++index) {

@@ -114,7 +114,7 @@ QStringList TestEventRun::signInAtReceivers()
             m_recorder.end(
                 eventStep, TestEventStepOutcome::Skipped,
                 {Text::tr("The node could not be inspected, so its certificate is unknown"),
-                 state == nullptr ? QString() : state->failure->remedy});
+                 state == nullptr ? QString() : state->failure.value().remedy});
         } else if (!state->isRunning()) {
             m_recorder.end(eventStep, TestEventStepOutcome::Failed,
                            {Text::tr("The server is stopped"), Text::tr("Start it")});

@@ -117,7 +117,7 @@ Result<> checkVaultKeyIsUnchanged(const ProductProfile &profile, const PackSourc
     const bool mayHaveSamePassword =
         password.isEmpty() || installed.isPkcs12 || isJksPasswordCorrect(bytes, password);
     if (installed.certificate &&
-        installed.certificate->publicKey == key.inspection.certificate->publicKey &&
+        installed.certificate->publicKey == key.inspection.certificate.value().publicKey &&
         installed.alias.compare(key.inspection.alias, Qt::CaseInsensitive) == 0 &&
         mayHaveSamePassword)
         return {};

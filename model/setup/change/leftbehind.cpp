@@ -150,8 +150,8 @@ QStringList userStoreFilesWithDatabaseHost(const QList<DatasourceInfo> &datasour
     QStringList filesWithDatabaseHost;
     for (const DatasourceInfo &datasource : datasources)
         filesWithDatabaseHost += filesStillContainingAddress(
-            u"//"_s + readJdbcUrl(datasource.url)->host.section(u',', 0, 0), userStoreFiles, pack,
-            changes);
+            u"//"_s + readJdbcUrl(datasource.url).value().host.section(u',', 0, 0), userStoreFiles,
+            pack, changes);
     filesWithDatabaseHost.removeDuplicates();
     return filesWithDatabaseHost;
 }

@@ -236,11 +236,11 @@ int PlanApplier::CachedConfigFile::permissionsAfter(const FileEdits &edits)
 }
 
 PlanApplier::PlanApplier(const ProductProfile &profile, const ClusterPlan &plan,
-                         const PackSource &pack, const FileOrigin &origin)
+                         const PackSource &pack, FileOrigin origin)
     : m_profile(profile),
       m_plan(plan),
       m_pack(pack),
-      m_origin(origin)
+      m_origin(std::move(origin))
 {
 }
 
@@ -248,10 +248,11 @@ Result<QStringList> PlanApplier::neededPasswordNames(const NodePlan &node)
 {
     if (const Result<> readResult = readInstalledSettings(); !readResult)
         return std::unexpected(readResult.error());
-    const TemplateVariables variables = m_builderWithoutSecrets->forNode(node);
-    const QStringList lackingKeys = databasesLackingPassword(variables, *m_installedSettings);
+    const TemplateVariables variables = m_builderWithoutSecrets.value().forNode(node);
+    const QStringList lackingKeys =
+        databasesLackingPassword(variables, m_installedSettings.value());
     QStringList names;
-    for (const QString &key : m_installedSettings->datasourcesByDatabaseKey.keys()) {
+    for (const QString &key : m_installedSettings.value().datasourcesByDatabaseKey.keys()) {
         // Without any secrets, a password is written only to erase that of the previous user.
         if (lackingKeys.contains(key) ||
             variables.satisfies(u"%1.isPlanned %1.hasPassword"_s.arg(key)))
@@ -326,15 +327,15 @@ Result<> PlanApplier::setPasswords(const Passwords &passwords)
     m_planKeystore.reset();
     m_keystoreChanges.reset();
     m_templateVariableBuilder.emplace(m_profile, m_plan, textsForFiles(passwords),
-                                      *m_installedSettings);
+                                      m_installedSettings.value());
     return {};
 }
 
 Result<ChangeSet> PlanApplier::applyEdits(const NodePlan &node)
 {
-    TemplateVariables templateVariables = m_templateVariableBuilder->forNode(node);
+    TemplateVariables templateVariables = m_templateVariableBuilder.value().forNode(node);
     if (const Result<> validationResult =
-            checkDatabasePasswords(templateVariables, *m_installedSettings)
+            checkDatabasePasswords(templateVariables, m_installedSettings.value())
                 .and_then([&] {
                     return checkNoDatasourceConflicts(templateVariables, *m_installedSettings);
                 })
@@ -374,8 +375,8 @@ Result<ChangeSet> PlanApplier::applyEdits(const NodePlan &node)
         changes.refusalReason = describeWindowsLineEnds(m_profile, m_pack, node.id);
     if (!m_origin.isNew && !changes.files.isEmpty())
         changes.effects = compareSettings(m_profile, m_pack, withChanges(m_pack, changes.files));
-    changes.notes +=
-        staleSettingNotes(m_profile, m_pack, templateVariables, *m_installedSettings, changes);
+    changes.notes += staleSettingNotes(m_profile, m_pack, templateVariables,
+                                       m_installedSettings.value(), changes);
     return changes;
 }
 
@@ -428,7 +429,7 @@ bool PlanApplier::needsOnlyPlainDatabasePasswords(const NodePlan &node)
     const QStringList neededNames = neededPasswordNames(node).value_or(QStringList());
     bool needsPassword = false;
     for (const auto &[key, datasource] :
-         m_installedSettings->datasourcesByDatabaseKey.asKeyValueRange()) {
+         m_installedSettings.value().datasourcesByDatabaseKey.asKeyValueRange()) {
         if (!neededNames.contains(databasePasswordName(key)))
             continue;
         if (!datasource.alias.isEmpty())

@@ -36,7 +36,7 @@ struct FileOrigin {
 class PlanApplier {
 public:
     PlanApplier(const ProductProfile &profile, const ClusterPlan &plan, const PackSource &pack,
-                const FileOrigin &origin = {});
+                FileOrigin origin = {});
     Q_DISABLE_COPY_MOVE(PlanApplier)
 
     /// Returns the names of the passwords without which the files cannot get the values of `node`.

@@ -108,7 +108,8 @@ QList<FileEdits> editsOfStoredPlan(const ProductProfile &profile, const Installe
 {
     const std::optional<ClusterPlan> stored = files.storedPlan();
     const NodePlan *node = stored ? stored->node(files.record().nodeId) : nullptr;
-    return node == nullptr ? QList<FileEdits>() : editsOfPlan(profile, settings, *stored, *node);
+    return node == nullptr ? QList<FileEdits>()
+                           : editsOfPlan(profile, settings, stored.value(), *node);
 }
 
 /// Returns true if somebody has changed an imported node since its last bundle. The import then
@@ -239,7 +240,7 @@ Result<> takeBackEdit(const WithdrawnEdit &edit, const PackSource &current,
 
     auto change = std::ranges::find(changes, file.path, &FileChange::path);
     if (change == changes.end()) {
-        const int mode = current.read(file.path)->value().mode &
+        const int mode = current.read(file.path).value().value().mode &
                          (secretNamesIn(source->bytes()).isEmpty() ? ~0 : kOwnerOnlyMode);
         change = changes.insert(change, {file.path, source->bytes(), {}, mode, false, false, {}});
     }

@@ -8,6 +8,7 @@
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <ranges>
 
 namespace das {
 
@@ -60,10 +61,10 @@ QStringList formsWithPlaceholder(const QString &form, const PeerTrait &trait)
     for (const QList<TraitOccurrence> &places :
          {occurrences, occurrences.first(1), occurrences.last(1)}) {
         QString &replaced = forms.emplaceBack(form);
-        for (auto place = places.rbegin(); place != places.rend(); ++place)
+        for (const auto &place : std::views::reverse(places))
             replaced.replace(
-                place->position, place->length,
-                placeholderSpelledLike(trait, form.sliced(place->position, place->length)));
+                place.position, place.length,
+                placeholderSpelledLike(trait, form.sliced(place.position, place.length)));
     }
     return forms;
 }

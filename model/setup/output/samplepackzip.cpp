@@ -18,7 +18,7 @@ Result<QString> writeSamplePack(const QString &folder, const QString &fileName)
         const Result<std::optional<PackFile>> file = pack->read(path);
         if (!file)
             return std::unexpected(file.error());
-        files.append({topFolder + u'/' + path, (*file)->bytes, (*file)->mode});
+        files.append({topFolder + u'/' + path, file->value().bytes, file->value().mode});
     }
     const Result<QByteArray> zip = createZipInMemory(files);
     if (!zip)

@@ -51,7 +51,7 @@ void addEarlierBundle(EarlierBundles &earlier, const ClusterPlan &plan, const No
 void addWrittenFolders(EarlierBundles &earlier, const ClusterPlan &plan)
 {
     for (const NodePlan &node : plan.nodes) {
-        const QString folder = node.folderOnThisComputer();
+        const QString &folder = node.folderOnThisComputer();
         if (node.wasImported() || !QFileInfo(folder + u'/' + kRecordPath).isFile())
             continue;
         std::unique_ptr<PackSource> files = folderAsPack(folder);
@@ -183,7 +183,7 @@ NodeInstallation compareWithEarlierBundle(PendingChanges &pending, const NodePla
             for (PendingFileChange &file : pending.files)
                 file.effect = EditEffect::NextStart;
         }
-    } else if (earlier.newest->plan->node(node.id) != nullptr) {
+    } else if (earlier.newest.value().plan.value().node(node.id) != nullptr) {
         pending.changes.notes.append(Text::tr(
             "Its earlier bundle is missing or damaged, so all its files count as changed"));
     }
@@ -224,7 +224,7 @@ Review reviewAsChange(OfflineReview whole, const DeploymentInput &input,
 DeploymentInput withEarlierPasswords(DeploymentInput input, const QStringList &names,
                                      const EarlierBundles &earlier)
 {
-    const QString node = earlier.newest->backups.firstKey();
+    const QString node = earlier.newest.value().backups.firstKey();
     const PackSource &zip = **earlier.zipByNode.constFind(node);
     Secrets passwords = installedPasswords(input, *input.plan.node(node), zip);
     passwords.removeIf(

@@ -101,7 +101,7 @@ NodeReview reviewOfNode(const PendingChanges &pending, const NodeInstallation &s
         node.notes.append(pending.missed->text());
     if (pending.changesIndexId())
         node.notes.append(Text::tr("It has the index node ID of %1, and gets its own")
-                              .arg(pending.cloneOrigin->node));
+                              .arg(pending.cloneOrigin.value().node));
     for (const PendingFileChange &file : pending.files)
         node.effects.append(file.effect);
     return node;

@@ -69,7 +69,7 @@ KeystoreProblems findCertificateExpiryProblems(const RuleInput & /*input*/,
     return {{message.arg(expiryTime.date().toString(Qt::ISODate)),
              Text::tr("Browsers warn about an expired certificate, and clients that trust only its "
                       "issuer cannot send events."),
-             certificateRenewalAdvice(*inspectedKeystore.certificate)}};
+             certificateRenewalAdvice(inspectedKeystore.certificate.value())}};
 }
 
 KeystoreProblems findMissingHostNameProblems(const RuleInput &input,
@@ -84,7 +84,7 @@ KeystoreProblems findMissingHostNameProblems(const RuleInput &input,
     return {{Text::tr("The certificate lacks these names: %1").arg(joinFirstFewNames(names)),
              Text::tr("HTTPS clients refuse a server whose certificate lacks its name. Dashboards "
                       "stay empty without the name by which the server calls itself."),
-             certificateRenewalAdvice(*inspectedKeystore.certificate)}};
+             certificateRenewalAdvice(inspectedKeystore.certificate.value())}};
 }
 
 KeystoreProblems findSkippedKeystoreChecks(const RuleInput & /*input*/,
@@ -211,7 +211,7 @@ bool installsDefaultPrivateKey(const RuleInput &input)
 {
     if (!installsKeystoreOfPack(input))
         return false;
-    const KeystoreInspectionResult &inspection = input.packs.source->keystore.inspection;
+    const KeystoreInspectionResult &inspection = input.packs.source.value().keystore.inspection;
     return inspection == KeystoreInspectionResult() || hasDefaultPrivateKey(inspection);
 }
 
@@ -252,7 +252,7 @@ void checkUnknownKeysWithWso2Subject(const RuleInput &input, Issues &issues)
     checkKeystoreOfPlan<findUnknownKeyWithWso2Subject>(input, issues);
     if (installsKeystoreOfPack(input)) {
         for (const KeystoreProblem &problem :
-             findUnknownKeyWithWso2Subject(input, input.packs.source->keystore.inspection))
+             findUnknownKeyWithWso2Subject(input, input.packs.source.value().keystore.inspection))
             issues.add(u"source"_s, problem.message, problem.consequence, manualFix(problem.fix));
     }
     addKeystoreIssuesForNodes(input, issues, [&input](const PackInspectionResult &home) {

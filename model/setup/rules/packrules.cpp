@@ -201,15 +201,15 @@ void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
             issues.add(
                 pack.planKey,
                 Text::tr("The product pack has been started: every node would get its node ID, %1")
-                    .arg(pack.contents.nodeId->path),
+                    .arg(pack.contents.nodeId.value().path),
                 detail,
                 manualFix(Text::tr("Use a pack that was never started, or delete the file")));
             continue;
         }
         const auto firstNodeWithIndexerId =
-            nodeIndexByIndexerId.constFind(pack.contents.nodeId->id);
+            nodeIndexByIndexerId.constFind(pack.contents.nodeId.value().id);
         if (firstNodeWithIndexerId == nodeIndexByIndexerId.constEnd())
-            nodeIndexByIndexerId.insert(pack.contents.nodeId->id, pack.nodeIndex);
+            nodeIndexByIndexerId.insert(pack.contents.nodeId.value().id, pack.nodeIndex);
         else
             issues.add(
                 pack.planKey,
@@ -217,9 +217,9 @@ void checkDuplicateIndexNodeIds(const RuleInput &input, Issues &issues)
                     .arg(nodeLabel(input.plan, *firstNodeWithIndexerId),
                          nodeLabel(input.plan, pack.nodeIndex)),
                 detail,
-                manualFix(
-                    Text::tr("Delete %1 in the installation folder of %2 before it starts")
-                        .arg(pack.contents.nodeId->path, nodeLabel(input.plan, pack.nodeIndex))));
+                manualFix(Text::tr("Delete %1 in the installation folder of %2 before it starts")
+                              .arg(pack.contents.nodeId.value().path,
+                                   nodeLabel(input.plan, pack.nodeIndex))));
     }
 }
 
@@ -233,7 +233,7 @@ void checkForServerPidFile(const RuleInput &input, Issues &issues)
         if (pack.contents.isRunning)
             issues.add(pack.planKey,
                        Text::tr("%1 has a running server: process %2")
-                           .arg(pack.name, QString::number(*pack.contents.processId)),
+                           .arg(pack.name, QString::number(pack.contents.processId.value())),
                        Text::tr("A server reads its files only when it starts."),
                        manualFix(Text::tr("Stop it before its files change")));
         else

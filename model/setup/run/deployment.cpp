@@ -151,10 +151,10 @@ std::unique_ptr<UnnamedFile> decompressPack(FolderRun &run)
         return nullptr;
     run.showActivity(nodes, installStep({}, run.restartNeed).activity);
     auto archive = std::make_unique<UnnamedFile>(place);
-    const Result<> sent = run.pack->send([&](QByteArrayView bytes) {
+    const Result<> sent = run.pack.value().send([&](QByteArrayView bytes) {
         return !run.shouldCancelCommands() && archive->append(bytes);
     });
-    return sent && archive->size() == run.pack->size ? std::move(archive) : nullptr;
+    return sent && archive->size() == run.pack.value().size ? std::move(archive) : nullptr;
 }
 
 /// Installs the bundles. If one folder fails, all get their previous files again.

@@ -100,7 +100,7 @@ TestResults rememberedTestResults(const ProbeInput &input)
             continue;
         TestResult &result = results[probe.name];
         result.time = file.lastModified();
-        for (const QJsonValue &value : saved[u"reports"_s].toArray()) {
+        for (const QJsonValue value : saved[u"reports"_s].toArray()) {
             const std::optional<CheckId> check = checkWithName(value[u"check"_s].toString());
             if (!check)
                 continue;

@@ -43,7 +43,7 @@ public:
         const auto promise = std::make_shared<std::promise<Answer>>();
         std::future<Answer> answer = promise->get_future();
         postToGuiThread([question, promise] {
-            question([promise](Answer value) { promise->set_value(value); });
+            question([promise](Answer value) { promise->set_value(std::move(value)); });
         });
         while (answer.wait_for(std::chrono::milliseconds(100)) != std::future_status::ready) {
             if (isCancelled())

@@ -350,7 +350,7 @@ void FormRow::addBinding(const QString &fieldKey, QWidget *field, qreal width,
     updateMetrics();
 }
 
-void FormRow::showIssue(FieldBinding &binding, const Issue *issue)
+void FormRow::showIssue(FieldBinding &binding, const Issue *issue) const
 {
     if (issue == nullptr) {
         if (binding.severityIconAction != nullptr)

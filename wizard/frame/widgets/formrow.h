@@ -129,7 +129,7 @@ private:
                          qreal width, const FieldLoader &load);
     QVariant settingValue(const ClusterPlan &plan, const QString &fieldKey) const;
     void addBinding(const QString &fieldKey, QWidget *field, qreal width, const FieldLoader &load);
-    void showIssue(FieldBinding &binding, const Issue *issue);
+    void showIssue(FieldBinding &binding, const Issue *issue) const;
     void updateMetrics();
 
     Form &m_form;

@@ -111,7 +111,7 @@ QAction *createQuitAction(SetupWizard &wizard)
 void addWizardActions(SetupWizard &wizard, QWidget &pages)
 {
     new UndoKeyFilter(wizard);
-    const auto addShortcut = [&wizard, &pages](const QKeySequence &keys, auto function) {
+    const auto addShortcut = [&wizard, &pages](const QKeySequence &keys, const auto &function) {
         QObject::connect(new QShortcut(keys, &pages), &QShortcut::activated, &wizard, function);
     };
     for (int i = 0; i < std::min<qsizetype>(10, wizard.stepIds().size()); ++i) {
@@ -146,7 +146,7 @@ QMenu *createPlanMenu(SetupWizard &wizard, WizardPages &pages, QUndoGroup &undoG
     PlanFiles &files = wizard.files();
     auto *menu = new QMenu(&wizard);
     const auto addMenuAction = [menu, &wizard](const QString &text, const QKeySequence &keys,
-                                               auto function) {
+                                               const auto &function) {
         // Add the action to the wizard too, so that its shortcut works while the menu is closed.
         wizard.addAction(menu->addAction(text, keys, &wizard, function));
     };

@@ -135,7 +135,7 @@ QList<CheckRow> rowsForCluster(const ClusterDiagnosis &cluster, const FieldOpene
     }
     if (cluster.lacksFirstStart())
         appendInformation(rows, cluster.headline(),
-                          Text::tr("Click \"Start and stop\", and choose \"Start all\"."));
+                          Text::tr(R"(Click "Start and stop", and choose "Start all".)"));
     return rows;
 }
 

@@ -326,12 +326,12 @@ TestEventOptions LiveCluster::createTestEventOptions(ClusterTask &task)
 /// earlier "running" report for that step.
 void LiveCluster::recordTestEventStep(const TestEventStep &eventStep)
 {
-    m_latestEventTest->result.eventSteps.removeIf([&eventStep](const TestEventStep &other) {
+    m_latestEventTest.value().result.eventSteps.removeIf([&eventStep](const TestEventStep &other) {
         return other.outcome == TestEventStepOutcome::Running && other.kind == eventStep.kind &&
                other.receiver == eventStep.receiver &&
                (!eventStep.receiver.isEmpty() || other.node == eventStep.node);
     });
-    m_latestEventTest->result.eventSteps.append(eventStep);
+    m_latestEventTest.value().result.eventSteps.append(eventStep);
     emit changed();
 }
 

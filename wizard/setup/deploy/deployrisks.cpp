@@ -19,7 +19,7 @@ DeployRisks::DeployRisks(CheckList &list)
 }
 
 WrappingCheckBox *DeployRisks::addCheckBox(CheckList &list, const QString &label,
-                                           const QString &objectName, const QString &help)
+                                           const QString &objectName, const QString &help) const
 {
     auto *checkBox = new WrappingCheckBox(label, objectName, help);
     checkBox->setParent(&list);

@@ -30,7 +30,7 @@ signals:
 
 private:
     WrappingCheckBox *addCheckBox(CheckList &list, const QString &label, const QString &objectName,
-                                  const QString &help);
+                                  const QString &help) const;
 
     QMap<Risk, WrappingCheckBox *> m_riskCheckBoxes;
     WrappingCheckBox *m_consentCheckBox;

@@ -99,7 +99,8 @@ CheckRow MissingJars::row(const PackInspectionResults &packs)
         return {id,
                 Running,
                 tr("Downloading the jars: %1 %")
-                    .arg(100 * m_downloadWatcher.progressValue() / m_jarsBeingDownloaded.size()),
+                    .arg(qsizetype(100) * m_downloadWatcher.progressValue() /
+                         m_jarsBeingDownloaded.size()),
                 {},
                 {{tr("Cancel"), u"cancelJarsButton"_s, [this] { m_downloadWatcher.cancel(); }}}};
     m_missingJars = jarsMissingFrom(packs);

@@ -222,7 +222,7 @@ void PackChoice::setPlanProduct(const QString &id)
     m_session.update(
         tr("choice of the product pack"), [&id](ClusterPlan &plan) { changeProduct(plan, id); },
         kUndoMergeKeyForPackPath);
-    if (!m_packInspection->candidateProductIds.isEmpty()) {
+    if (!m_packInspection.value().candidateProductIds.isEmpty()) {
         m_shouldUseDetectedProduct = false;
         startPackInspection();
     }

@@ -152,7 +152,8 @@ QVariantMap masterDetails(const HBaseRegistry &registry)
     QStringList backupMasterNames;
     for (const HBaseServer &server : registry.backupMasters)
         backupMasterNames.append(formatHostAndPort(server.host, server.port));
-    return {{u"activeMaster"_s, formatHostAndPort(registry.master->host, registry.master->port)},
+    return {{u"activeMaster"_s,
+             formatHostAndPort(registry.master.value().host, registry.master.value().port)},
             {u"waitingMasters"_s, backupMasterNames.join(", "_L1)}};
 }
 

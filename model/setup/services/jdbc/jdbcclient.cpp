@@ -226,7 +226,7 @@ DriverTest testWithJdbcDriver(const ProbeRun &run, const ProbeInput &server,
         test.result.details.insert(u"driverJar"_s, jar.fileName());
         // The stores of the other nodes cannot matter to an unencrypted connection.
         if (test.result.status != ProbeStatus::Passed ||
-            (!options.tlsQuery.isEmpty() && test.reply->tlsVersion.isEmpty()))
+            (!options.tlsQuery.isEmpty() && test.reply.value().tlsVersion.isEmpty()))
             break;
     }
     return test;

@@ -99,7 +99,7 @@ DriverTest testMySqlDriver(const ProbeRun &run, const ProbeInput &input, const M
     if (const auto failure = test.reply ? findUnknownProductName(jar, *test.reply) : std::nullopt)
         return {*failure, test.reply};
     if (result.status == ProbeStatus::Passed && server.tellsTlsVersion)
-        result.facts.isEncrypted = !test.reply->tlsVersion.isEmpty();
+        result.facts.isEncrypted = !test.reply.value().tlsVersion.isEmpty();
 
     std::optional<CheckResult> risk = findTimeZoneRisk(jar, mysql.urlOptions, server);
     if (result.status == ProbeStatus::Failed) {

@@ -149,7 +149,7 @@ bool reportConnection(ProbeRun &run, const ProbeInput &input, const MySqlGreetin
         return false;
     }
     reportMySqlTls(run, input, greeting,
-                   doesDriverEncrypt ? run.redacted(driver.reply->tlsVersion)
+                   doesDriverEncrypt ? run.redacted(driver.reply.value().tlsVersion)
                                      : session.tlsVersion());
     // The driver also signs in as the users of single databases, whom the session has not tried.
     if (!driver.reply || driver.reply->kind != JdbcReply::Kind::PasswordRefused)

@@ -209,7 +209,7 @@ QString MySqlSession::errorText() const
 QString MySqlSession::tlsVersion() const
 {
     const char *version = nullptr;
-    mariadb_get_infov(m_mysql, MARIADB_CONNECTION_TLS_VERSION, &version);
+    mariadb_get_infov(m_mysql, MARIADB_CONNECTION_TLS_VERSION, static_cast<void *>(&version));
     return QString::fromUtf8(version);
 }
 

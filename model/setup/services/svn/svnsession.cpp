@@ -107,7 +107,7 @@ SvnSession::~SvnSession()
 /// commit is being aborted, so that no stale transaction is left on the server.
 bool SvnSession::isTimeUp() const
 {
-    switch (m_phase) {
+    switch (m_phase.load()) {
     case Phase::Reading:
         return m_run.remainingMs() == 0;
     case Phase::Committing:
