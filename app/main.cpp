@@ -115,6 +115,16 @@ int writeScreenshots(das::SetupWizard &wizard, const QString &folder)
     return ExitDone;
 }
 
+void startLog(bool isVerbose)
+{
+    if (isVerbose)
+        das::printLog();
+    if (const das::Result<> kept = das::keepLogIn(das::windowLogFolder()); !kept)
+        qCWarning(das::lcWindow).noquote() << "No log is kept:" << kept.error().text();
+    qCInfo(das::lcWindow).noquote()
+        << das::describeProgramForLog(QStringLiteral("das-setup-wizard " DAS_SETUP_VERSION));
+}
+
 } // namespace
 
 int main(int argc, char *argv[])
@@ -159,13 +169,7 @@ int main(int argc, char *argv[])
                 .arg(parser.value(pageOptionName), das::windowPageIds().join(u", "_s)),
             ExitUsage);
 
-    if (parser.isSet(u"verbose"_s))
-        das::printLog();
-    if (const das::Result<> kept = das::keepLogIn(das::windowLogFolder()); !kept)
-        qCWarning(das::lcWindow).noquote() << "No log is kept:" << kept.error().text();
-    qCInfo(das::lcWindow).noquote()
-        << das::describeProgramForLog(QStringLiteral("das-setup-wizard " DAS_SETUP_VERSION));
-
+    startLog(parser.isSet(u"verbose"_s));
     das::DesktopKeyring keyring(kKeyringTimeout);
     das::PlanSession session;
     if (const QString plan = parser.positionalArguments().value(0); plan.isEmpty())

@@ -74,6 +74,26 @@ void writeRows(QList<Row> rows, std::ostream &stream, const Terminal &terminal,
     }
 }
 
+bool isPartOfFolder(const Baseline &baseline, const DeploymentInput &input)
+{
+    return baseline.kind != BaselineKind::Pack && !openPack(baseline.path) &&
+           PartialHome::open(baseline.path, *input.profile);
+}
+
+/// With Membership::KeepExisting, validation needs each node's current Hazelcast settings. Reads
+/// them from the installation folders of the nodes that start from the product pack.
+QHash<QString, PackInspectionResult> inspectKeptMemberships(const QList<Baseline> &baselines,
+                                                            const DeploymentInput &input)
+{
+    QStringList folders;
+    for (const Baseline &baseline : baselines) {
+        if (input.plan.cluster.membership == Membership::KeepExisting &&
+            baseline.path == input.source)
+            folders.append(baseline.node.folderOnThisComputer());
+    }
+    return inspectInstallationFolders(folders, input.plan.product);
+}
+
 } // namespace
 
 QStringList CommandContext::givenOptions(QStringList names) const
@@ -342,11 +362,9 @@ std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &bas
         }
         const bool startsFromProductPack =
             path == input.source && path != node.currentConfigurationPath();
-        const bool isPartOfFolder = baseline.kind != BaselineKind::Pack && !openPack(path) &&
-                                    PartialHome::open(path, *input.profile);
-        if (isPartOfFolder)
-            continue;
-        if (startsFromProductPack ? packs.source.has_value() : packs.homes.contains(path))
+        const bool isInspected =
+            startsFromProductPack ? packs.source.has_value() : packs.homes.contains(path);
+        if (isInspected || isPartOfFolder(baseline, input))
             continue;
         PackInspectionResult inspection = startsFromProductPack
                                               ? known.source.value_or(PackInspectionResult())
@@ -362,16 +380,7 @@ std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &bas
         else
             packs.homes.insert(path, inspection);
     }
-    // With Membership::KeepExisting, validation needs each node's current Hazelcast settings. If
-    // the loop above read the product zip for a node, those settings are still unknown. Read them
-    // from the node's installation folder.
-    for (const Baseline &baseline : baselines) {
-        const NodePlan &node = baseline.node;
-        const QString &path = baseline.path;
-        if (input.plan.cluster.membership == Membership::KeepExisting && path == input.source)
-            packs.homes.insert(
-                inspectInstallationFolders({node.folderOnThisComputer()}, input.plan.product));
-    }
+    packs.homes.insert(inspectKeptMemberships(baselines, input));
     packs.peers = findCopiedPeers(input, baselines, packs.homes);
     return packs;
 }

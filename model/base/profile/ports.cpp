@@ -32,6 +32,21 @@ QList<EffectivePort> originalPorts(const ProductProfile &profile, const ClusterP
     return ports;
 }
 
+/// Moves each movable port that is taken to the next one that is not avoided. Adds the numbers of
+/// the movable ports to both sets.
+void placeMovablePorts(QList<EffectivePort> &ports, QSet<int> &takenPorts, QSet<int> &avoidedPorts)
+{
+    for (EffectivePort &port : ports) {
+        if (!port.isMovable)
+            continue;
+        const bool mustMove = takenPorts.contains(port.number);
+        while (mustMove && avoidedPorts.contains(port.number))
+            ++port.number;
+        takenPorts.insert(port.number);
+        avoidedPorts.insert(port.number);
+    }
+}
+
 } // namespace
 
 bool areOnSameHost(const NodePlan &left, const NodePlan &right)
@@ -74,15 +89,7 @@ QList<EffectivePort> PortAllocator::portsOpenedBy(const NodePlan &node) const
     }
     for (const NodePlan &other : std::as_const(nodesOnHost)) {
         QList<EffectivePort> ports = preferredPorts(other);
-        for (EffectivePort &port : ports) {
-            if (!port.isMovable)
-                continue;
-            const bool mustMove = takenPorts.contains(port.number);
-            while (mustMove && avoidedPorts.contains(port.number))
-                ++port.number;
-            takenPorts.insert(port.number);
-            avoidedPorts.insert(port.number);
-        }
+        placeMovablePorts(ports, takenPorts, avoidedPorts);
         if (other.id == node.id)
             return ports;
     }

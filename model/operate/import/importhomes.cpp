@@ -225,6 +225,15 @@ void reportPartialHomes(ImportState &state)
     }
 }
 
+/// Most values are equal on all nodes, so equal strings share one copy to save memory.
+void shareEqualStrings(ImportedInstallation &home, QSet<QString> &internedStrings)
+{
+    for (const auto &[member, line] : std::exchange(home.names.members, {}).asKeyValueRange())
+        home.names.members.insert(*internedStrings.insert(member), line);
+    for (ConfigValue &value : home.values)
+        value.text = *internedStrings.insert(value.text);
+}
+
 } // namespace
 
 QStringList installationFoldersIn(const QString &path)
@@ -269,16 +278,12 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
     ImportState state{{}, *opened.profile};
     state.plan.product = opened.profile->id;
     state.plan.eventProcessor.persistsState = false; // Only the receivers of a pair can turn it on.
-    // Most values are equal on all nodes, so equal strings share one copy to save memory.
     QSet<QString> internedStrings;
     for (const OpenedInstallation &openedHome : opened.homes) {
         Result<ImportedInstallation> home = readHomeForImport(openedHome, state.profile);
         if (!home)
             return std::unexpected(home.error());
-        for (const auto &[member, line] : std::exchange(home->names.members, {}).asKeyValueRange())
-            home->names.members.insert(*internedStrings.insert(member), line);
-        for (ConfigValue &value : home->values)
-            value.text = *internedStrings.insert(value.text);
+        shareEqualStrings(*home, internedStrings);
         if (dynamic_cast<const PartialHome *>(home->pack) != nullptr)
             home->inspection.missingFiles.clear(); // reportPartialHomes() names them.
         state.homes.append(*std::move(home));

@@ -230,6 +230,23 @@ Issue contradictedPlanIssue(const QString &message)
         .fix = {Text::tr("Review the differences: open the Review page, or run `das-setup diff`")}};
 }
 
+/// Enters into a `node` of the stored plan where it was `imported` from, which is null if it was
+/// not read.
+void noteOrigin(NodePlan &node, const NodePlan *imported)
+{
+    if (imported == nullptr) {
+        node.importedFrom = node.ip + u':' + node.home;
+        return;
+    }
+    // A folder on this computer says nothing about the path on the node's host.
+    const bool isLocalFolder = imported->importedFrom == imported->home;
+    node.home = isLocalFolder ? node.home : imported->home;
+    node.localFolder =
+        isLocalFolder && node.home != imported->home ? imported->home : imported->localFolder;
+    node.importedFrom = imported->importedFrom;
+    node.importedSettings = imported->importedSettings;
+}
+
 } // namespace
 
 void readStoredPlans(QList<ImportedInstallation> &homes)
@@ -303,17 +320,7 @@ bool adoptStoredPlan(ImportState &state)
         plan.eventStore.eventRetentionDays = state.plan.eventStore.eventRetentionDays;
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         NodePlan &node = plan.nodes[i];
-        if (const NodePlan *imported = state.plan.node(node.id)) {
-            // A folder on this computer says nothing about the path on the node's host.
-            const bool isLocalFolder = imported->importedFrom == imported->home;
-            node.home = isLocalFolder ? node.home : imported->home;
-            node.localFolder = isLocalFolder && node.home != imported->home ? imported->home
-                                                                            : imported->localFolder;
-            node.importedFrom = imported->importedFrom;
-            node.importedSettings = imported->importedSettings;
-        } else {
-            node.importedFrom = node.ip + u':' + node.home;
-        }
+        noteOrigin(node, state.plan.node(node.id));
         if (hidesPurging)
             node.importedSettings += optionalSettingsOfNode(plan, i);
     }

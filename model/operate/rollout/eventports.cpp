@@ -86,10 +86,8 @@ bool EventPorts::waitForTimeOf(const StepBatch &batch)
     return m_run.canContinue();
 }
 
-NodeResult<> EventPorts::closeFor(const StepBatch &batch)
+QStringList EventPorts::receiversToClose(const StepBatch &batch, bool closesAll) const
 {
-    const auto disturbs = [this](const NodeStep &step) { return disturbsEvents(step); };
-    const bool closesAll = isPartOfFullStop(batch) || std::ranges::any_of(batch, disturbs);
     const auto starts = [&batch](const QString &node) {
         const auto step = std::ranges::find(batch, node, &NodeStep::node);
         return step != batch.end() && (std::holds_alternative<StartServer>(step->action) ||
@@ -102,6 +100,14 @@ NodeResult<> EventPorts::closeFor(const StepBatch &batch)
                !(isClosed(node) || starts(node) ||
                  (closesAll && m_run.installed.find(node)->isRunning()));
     });
+    return nodes;
+}
+
+NodeResult<> EventPorts::closeFor(const StepBatch &batch)
+{
+    const auto disturbs = [this](const NodeStep &step) { return disturbsEvents(step); };
+    const bool closesAll = isPartOfFullStop(batch) || std::ranges::any_of(batch, disturbs);
+    const QStringList nodes = receiversToClose(batch, closesAll);
     // The first receiver closes last. Its publishers would otherwise turn to the standby, which
     // loses alerts, and can send it events twice (facts: event processing, full stop).
     const qsizetype lastCount = closesAll && !isClosed(nodes.value(0)) ? 1 : 0;

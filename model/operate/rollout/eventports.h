@@ -54,6 +54,7 @@ public:
 
 private:
     QStringList runningReceivers() const;
+    QStringList receiversToClose(const StepBatch &batch, bool closesAll) const;
     /// Returns how much earlier than the first of `receivers` the others close their ports.
     std::chrono::seconds closingLeadOf(const QStringList &receivers) const;
     /// Returns true if `batch` stops the other receiver of the pair to which `node` belongs.

@@ -57,6 +57,31 @@ void addRemainingWork(ScheduleBuilder &builder, const NodeState &node,
     }
 }
 
+void addUndoOfBundles(ScheduleBuilder &builder, const QString &node,
+                      const QList<InstalledBundle> &bundles, NodesByUndoAction &nodes)
+{
+    const NodeState &nodeState = builder.nodeStateByName(node);
+    nodes.restoreTo[node] = bundleBefore(bundles, nodeState);
+    // Only a deployment over SSH starts a server. Whoever has started it after a later zip, or
+    // after a change in its folder, wants it to go on running.
+    const InstalledBundle &first = bundles.first();
+    const bool hasStartedServer = nodes.restoreTo[node] == "-"_L1 || !first.clusterId.isEmpty();
+    if (!first.wasServerRunning && (hasStartedServer || !nodeState.isRunning())) {
+        nodes.nodesToStop.append(node);
+        if (nodes.restoreTo[node] == "-"_L1 && builder.indexOwners().mustReleaseShards(node))
+            nodes.indexersToStop.append(node);
+    } else if (!nodeState.isRunning() ||
+               std::ranges::any_of(bundles, &InstalledBundle::needsRestart)) {
+        nodes.nodesToRestart.append(node);
+        nodes.splitsCluster |= std::ranges::any_of(bundles, &InstalledBundle::splitsCluster);
+        nodes.restoresDatabasePassword =
+            nodes.restoresDatabasePassword || nodeState.history.lastDeploymentChangedPassword;
+    } else {
+        nodes.nodesToRestoreWithoutRestart.append(node);
+        builder.describeUntouchedServer(node, Text::tr("keeps running with its previous files"));
+    }
+}
+
 NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState &state,
                                     const OperationRecords &interrupted)
 {
@@ -87,27 +112,7 @@ NodesByUndoAction groupNodesForUndo(ScheduleBuilder &builder, const ClusterState
             builder.describeUntouchedServer(node, Text::tr("does not change"));
             continue;
         }
-        const NodeState &nodeState = builder.nodeStateByName(node);
-        nodes.restoreTo[node] = bundleBefore(bundles, nodeState);
-        // Only a deployment over SSH starts a server. Whoever has started it after a later zip, or
-        // after a change in its folder, wants it to go on running.
-        const InstalledBundle &first = bundles.first();
-        const bool hasStartedServer = nodes.restoreTo[node] == "-"_L1 || !first.clusterId.isEmpty();
-        if (!first.wasServerRunning && (hasStartedServer || !nodeState.isRunning())) {
-            nodes.nodesToStop.append(node);
-            if (nodes.restoreTo[node] == "-"_L1 && builder.indexOwners().mustReleaseShards(node))
-                nodes.indexersToStop.append(node);
-        } else if (!nodeState.isRunning() ||
-                   std::ranges::any_of(bundles, &InstalledBundle::needsRestart)) {
-            nodes.nodesToRestart.append(node);
-            nodes.splitsCluster |= std::ranges::any_of(bundles, &InstalledBundle::splitsCluster);
-            nodes.restoresDatabasePassword =
-                nodes.restoresDatabasePassword || nodeState.history.lastDeploymentChangedPassword;
-        } else {
-            nodes.nodesToRestoreWithoutRestart.append(node);
-            builder.describeUntouchedServer(node,
-                                            Text::tr("keeps running with its previous files"));
-        }
+        addUndoOfBundles(builder, node, bundles, nodes);
     }
     if (nodes.nodesToStop.size() >= std::ranges::count_if(state.nodes, &NodeState::isInstalled))
         nodes.indexersToStop.clear();

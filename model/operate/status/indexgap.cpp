@@ -59,6 +59,18 @@ ClusterIssue gapIssue(const QList<TimeSpan> &gaps)
     return issue;
 }
 
+QList<TimeSpan> gapsCausedBy(const ClusterIssue &issue, bool isIndexer)
+{
+    const TimeSpan period = certainPeriodOf(issue);
+    QList<TimeSpan> gaps;
+    // Nothing that a server stores after its sender has died reaches the other indexers.
+    if (issue.id == "index.sender-dead"_L1)
+        gaps.append({period.from, {}});
+    if (issue.isIn(kLostIndexEntryIssues) || (isIndexer && issue.isIn(kIndexerFailureIssues)))
+        gaps.append(period);
+    return gaps;
+}
+
 } // namespace
 
 bool canReindex(const ProductProfile &profile)
@@ -93,13 +105,10 @@ void addIndexGaps(ClusterDiagnosis &diagnosis, const ClusterPlan &plan, const Cl
         for (const ClusterIssue &issue : std::exchange(node.issues, {})) {
             const bool hasTime = issue.period.from.isValid(); // A copied log has no time zone.
             const bool isLoss = hasTime && issue.isIn(kLostIndexEntryIssues);
-            const TimeSpan period = certainPeriodOf(issue);
-            // Nothing that a server stores after its sender has died reaches the other indexers.
-            if (hasTime && issue.id == "index.sender-dead"_L1)
-                gaps.append({period.from, {}});
-            if (isLoss || (hasTime && isIndexer && issue.isIn(kIndexerFailureIssues)))
-                gaps.append(period);
-            if (!isLoss || !(issue.isPast || isCoveredByAny({period.to}, recorded + repaired)))
+            if (hasTime)
+                gaps += gapsCausedBy(issue, isIndexer);
+            if (!isLoss ||
+                !(issue.isPast || isCoveredByAny({certainPeriodOf(issue).to}, recorded + repaired)))
                 node.issues.append(issue);
         }
     }

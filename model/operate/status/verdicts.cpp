@@ -116,6 +116,19 @@ FunctionVerdict judgeSparkMasters(SparkMasterState masters)
                 : Text::tr("Spark's master could not be asked for its application")};
 }
 
+/// Returns why the services that `function` needs are not known to work, or an empty string.
+QString doubtAboutServices(ClusterFunction function, const ClusterState &state)
+{
+    if (!state.services)
+        return Text::tr("The services were not asked");
+    for (const ServiceState &service : *state.services) {
+        if (functionsThatNeed(service).testFlag(function) &&
+            healthWithReplacements(service, *state.services) != ServiceHealth::Up)
+            return Text::tr("It is unknown whether %1 works").arg(service.displayName());
+    }
+    return {};
+}
+
 FunctionVerdict judgeFunction(ClusterFunction function, const ClusterDiagnosis &diagnosis,
                               const ClusterPlan &plan, const ClusterState &state)
 {
@@ -141,14 +154,8 @@ FunctionVerdict judgeFunction(ClusterFunction function, const ClusterDiagnosis &
         }))
         return {function, Verdict::Unknown,
                 Text::tr("No server with this job is known to be running")};
-    if (!state.services)
-        return {function, Verdict::Unknown, Text::tr("The services were not asked")};
-    for (const ServiceState &service : *state.services) {
-        if (functionsThatNeed(service).testFlag(function) &&
-            healthWithReplacements(service, *state.services) != ServiceHealth::Up)
-            return {function, Verdict::Unknown,
-                    Text::tr("It is unknown whether %1 works").arg(service.displayName())};
-    }
+    if (const QString doubt = doubtAboutServices(function, state); !doubt.isEmpty())
+        return {function, Verdict::Unknown, doubt};
     if (function == ClusterFunction::Summaries && !isStandalone(plan) &&
         plan.spark.master.isEmpty())
         return judgeSparkMasters(stateOfSparkMasters(plan, state));

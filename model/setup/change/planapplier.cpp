@@ -82,6 +82,11 @@ bool hasJar(const PackSource &pack, const QString &path, const std::optional<Pac
                      : pack.fileNames(path.section(u'/', 0, -2)).contains(path.section(u'/', -1));
 }
 
+Error unreadableJarError(const QString &path, const Error &readError)
+{
+    return path == kConnectorJ8Jar.name ? Error{downloadAdvice(kConnectorJ8Jar)} : readError;
+}
+
 /// Returns the jars to copy from this computer to the node, skipping those that the node has
 /// already. Fails if a file cannot be read.
 Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile,
@@ -99,11 +104,10 @@ Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile,
             const Result<QByteArray> bytes = readRegularFile(jarVariables[u"item.path"_s]);
             if (!bytes && hasJar(pack, path, std::nullopt, {}))
                 continue; // Only the administrator who has deployed the jar needs it.
-            if (!bytes && jarVariables[u"item.path"_s] == kConnectorJ8Jar.name)
-                return failAtPlanSetting(jarVariables[u"item.where"_s],
-                                         {downloadAdvice(kConnectorJ8Jar)});
             if (!bytes)
-                return failAtPlanSetting(jarVariables[u"item.where"_s], bytes.error());
+                return failAtPlanSetting(
+                    jarVariables[u"item.where"_s],
+                    unreadableJarError(jarVariables[u"item.path"_s], bytes.error()));
             const Result<std::optional<PackFile>> jarOnNode = pack.read(path);
             if (!jarOnNode)
                 return std::unexpected(jarOnNode.error());

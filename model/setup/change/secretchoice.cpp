@@ -61,11 +61,12 @@ Passwords choosePasswords(const DeploymentInput &input, const NodePlan &node,
 
     const auto choose = [&](const QString &name) -> Password {
         using enum Password::State;
-        if (atHand.contains(name) && (!keepsPasswords || input.newPasswordNames.contains(name)))
+        const bool isLacking = needed.contains(name) && !installed.contains(name);
+        if (atHand.contains(name) &&
+            (isLacking || !keepsPasswords || input.newPasswordNames.contains(name)))
             return {name, Supplied, atHand[name]};
-        if (needed.contains(name) && !installed.contains(name))
-            return atHand.contains(name) ? Password{name, Supplied, atHand[name]}
-                                         : Password{name, Missing};
+        if (isLacking)
+            return {name, Missing};
         if (!keepsPasswords)
             return {name, Borrowed, installed[name]};
         const bool differs =

@@ -243,6 +243,27 @@ bool restartsServer(const PendingChanges &pending)
            pending.hasEffect(EditEffect::SplitsCluster) || pending.changesStartCommand();
 }
 
+/// Without the nodes, a plan that would change nothing on them is no difference.
+std::optional<ClusterPlan> storedPlanToCompare(const Review &review, const PendingChanges &pending,
+                                               const NodeInstallation &node)
+{
+    const bool isAffected = !review.isFilesOnly || pending.changesNode() || pending.installsBundle;
+    return isAffected ? node.history.storedPlan() : std::nullopt;
+}
+
+void noteUnrecordedFiles(Review &review, const NodePlan &planned, const ChangeSet &changes)
+{
+    if (changes.unrecordedPaths.isEmpty())
+        return;
+    review.filesByNode[planned.id].notes.append(
+        Text::tr("It also gets these files of %1, which no deployment is known to have "
+                 "written in this form: %2")
+            .arg(changes.peerId, oneLine(changes.unrecordedPaths.join(u", "_s))));
+    // The user has chosen a named peer, and controls the folders on this computer.
+    review.restsOnOneNode |=
+        planned.templateNodeId.isEmpty() && changes.peerId != planned.id && !review.isFilesOnly;
+}
+
 } // namespace
 
 QString describeOldState(const ProductProfile &profile, const ClusterPlan &plan)
@@ -272,26 +293,14 @@ void addComparison(Review &review, const DeploymentInput &input, const Installat
         NodeReview &node = review.filesByNode[planned.id] = reviewOfNode(*pending, nodeState);
         addNotesAndRisks(review, pending->changes);
         addRisksOfDeployment(review, *pending, nodeState);
-        if (const ChangeSet &changes = pending->changes; !changes.unrecordedPaths.isEmpty()) {
-            node.notes.append(
-                Text::tr("It also gets these files of %1, which no deployment is known to have "
-                         "written in this form: %2")
-                    .arg(changes.peerId, oneLine(changes.unrecordedPaths.join(u", "_s))));
-            // The user has chosen a named peer, and controls the folders on this computer.
-            review.restsOnOneNode |= planned.templateNodeId.isEmpty() &&
-                                     changes.peerId != planned.id && !review.isFilesOnly;
-        }
+        noteUnrecordedFiles(review, planned, pending->changes);
         if (!node.isNew || history.isEmpty() || nodeState.hasRun)
             addEffects(review, pending->changes.effects);
         if (const std::optional<TimeZoneChange> &change = pending->timeZoneChange)
             review.timeZoneWarning = describeTimeZoneChange(*change, review.isFilesOnly);
         if (!node.isNew && !isOnlyDashboard(planned) && restartsServer(*pending))
             review.eventLossWarning = describeOldState(*input.profile, input.plan);
-        // Without the nodes, a plan that would change nothing on them is no difference.
-        const bool isAffected =
-            !review.isFilesOnly || pending->changesNode() || pending->installsBundle;
-        const std::optional<ClusterPlan> stored =
-            isAffected ? nodeState.history.storedPlan() : std::nullopt;
+        const std::optional<ClusterPlan> stored = storedPlanToCompare(review, *pending, nodeState);
         node.hasStoredPlan = stored.has_value();
         changedHomes.append(describeChangedHome(
             planned, nodeState,

@@ -35,6 +35,14 @@ bool isTextField(const QWidget *widget)
            qobject_cast<const QAbstractSpinBox *>(widget) != nullptr;
 }
 
+/// Orders the rows: errors, other problems, what has passed, and the rest.
+int rankInList(const CheckRow &row)
+{
+    if (row.isProblem())
+        return row.state == CheckRow::State::Error ? 0 : 1;
+    return row.state == CheckRow::State::Passed ? 2 : 3;
+}
+
 } // namespace
 
 ConnectionPanel::ConnectionPanel(PlanSession &session, QStringList probeNames)
@@ -191,11 +199,7 @@ void ConnectionPanel::refresh()
     const QList<CheckRow> issues = issueRows();
     // The errors of the plan precede those of the tests, because only they disable Next.
     QList<CheckRow> rows = issues + (m_isServiceUsed ? testRows() : QList<CheckRow>());
-    std::ranges::stable_sort(rows, {}, [](const CheckRow &row) {
-        if (row.isProblem())
-            return row.state == CheckRow::State::Error ? 0 : 1;
-        return row.state == CheckRow::State::Passed ? 2 : 3;
-    });
+    std::ranges::stable_sort(rows, {}, rankInList);
     if (m_jarRow && m_isServiceUsed) {
         rows.removeIf([](const CheckRow &row) { return row.id == kDriverNotRunRowId; });
         rows.prepend(*m_jarRow);

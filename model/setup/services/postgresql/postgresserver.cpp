@@ -86,6 +86,14 @@ bool supportsScram(const JarInfo &jar)
            !jar.name().contains("jre7"_L1);
 }
 
+bool lacksNeededUpsert(const ProbeInput &input, const PostgresServer &server)
+{
+    constexpr int kFirstPostgresWithUpsert = 90500;
+    const bool productUsesUpsert =
+        input.profile == nullptr || input.profile->traits.hasWriteOptimizedStore;
+    return server.serverVersionNum < kFirstPostgresWithUpsert && productUsesUpsert;
+}
+
 } // namespace
 
 CheckResult checkDatabasesExist(const ProbeInput &input, const PostgresServer &server)
@@ -203,10 +211,7 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
     if (!server.isWritable && !input.isSpareHost)
         return {ProbeStatus::Failed, Text::tr("The server is read-only"),
                 Text::tr("Enter the primary server, or all servers as a list of hosts"), details};
-    constexpr int kFirstPostgresWithUpsert = 90500;
-    const bool productUsesUpsert =
-        input.profile == nullptr || input.profile->traits.hasWriteOptimizedStore;
-    if (server.serverVersionNum < kFirstPostgresWithUpsert && productUsesUpsert)
+    if (lacksNeededUpsert(input, server))
         issues.append(
             {ProbeStatus::Warned,
              Text::tr(
