@@ -13534,6 +13534,10 @@
         <source>The file is %1.</source>
         <translation>الملف هو %1.</translation>
     </message>
+    <message>
+        <source>was written by a newer DAS Setup. Upgrade DAS Setup on this computer</source>
+        <translation>كتبه إصدار أحدث من DAS Setup. حدّث DAS Setup على هذا الحاسوب</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

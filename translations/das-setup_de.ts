@@ -13342,6 +13342,10 @@
         <source>The file is %1.</source>
         <translation>Die Datei ist %1.</translation>
     </message>
+    <message>
+        <source>was written by a newer DAS Setup. Upgrade DAS Setup on this computer</source>
+        <translation>wurde von einem neueren DAS Setup geschrieben. Aktualisieren Sie DAS Setup auf diesem Computer</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

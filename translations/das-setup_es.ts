@@ -13342,6 +13342,10 @@
         <source>The file is %1.</source>
         <translation>El archivo es %1.</translation>
     </message>
+    <message>
+        <source>was written by a newer DAS Setup. Upgrade DAS Setup on this computer</source>
+        <translation>fue escrito por un DAS Setup más reciente. Actualice DAS Setup en este equipo</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

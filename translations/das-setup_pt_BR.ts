@@ -13342,6 +13342,10 @@
         <source>The file is %1.</source>
         <translation>O arquivo é %1.</translation>
     </message>
+    <message>
+        <source>was written by a newer DAS Setup. Upgrade DAS Setup on this computer</source>
+        <translation>foi gravado por um DAS Setup mais recente. Atualize o DAS Setup neste computador</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

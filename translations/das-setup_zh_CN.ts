@@ -13294,6 +13294,10 @@
         <source>The file is %1.</source>
         <translation>该文件为 %1。</translation>
     </message>
+    <message>
+        <source>was written by a newer DAS Setup. Upgrade DAS Setup on this computer</source>
+        <translation>由较新的 DAS Setup 写入。请升级本机上的 DAS Setup</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

@@ -176,6 +176,15 @@ private slots:
         QVERIFY(!QFileInfo::exists(path(u"folders/node1/das-setup/node.txt"_s)));
     }
 
+    void record_of_a_later_format_is_not_called_damaged()
+    {
+        VERIFY_STORED_RUN(
+            shell(u"sed -i 's/^format 1/format 99/' folders/node1/das-setup/node.txt"_s), 0, "");
+        const test::CliRun diff = run(u"diff"_s);
+        QVERIFY2(diff.exitCode != 0 && diff.err.contains("written by a newer DAS Setup"),
+                 diff.err.constData());
+    }
+
     void node_names_only_what_changes_data()
     {
         QTest::addColumn<QString>("editOfRecord");

@@ -12,6 +12,10 @@ Result<NodeFiles> NodeFiles::read(std::shared_ptr<const PackSource> files)
     if (!text)
         return std::unexpected(text.error());
     const std::optional<NodeRecord> record = *text ? parseNodeRecord((*text)->bytes) : NodeRecord();
+    if (!record && formatOfNodeRecord(text->value().bytes) > kRecordFormat)
+        return fail(
+            Text::tr("was written by a newer DAS Setup. Upgrade DAS Setup on this computer"),
+            files->describe(kRecordPath));
     if (!record)
         return fail(Text::tr("is damaged. Install the node's last bundle again, or delete this "
                              "file to treat the node as an imported one"),

@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <utility>
 
+#include <QRegularExpression>
+
 namespace das {
 
 namespace {
@@ -203,6 +205,13 @@ std::optional<NodeRecord> parseNodeRecord(const QByteArray &text)
     if (const qsizetype need = kRestartNeedWords.indexOf(values.value(u"restart"_s)); need >= 0)
         record.restartNeed = RestartNeed(need);
     return record;
+}
+
+int formatOfNodeRecord(const QByteArray &text)
+{
+    static const QRegularExpression line(uR"(^format (\d+))"_s,
+                                         QRegularExpression::MultilineOption);
+    return line.match(QString::fromUtf8(text)).captured(1).toInt();
 }
 
 } // namespace das

@@ -22,6 +22,8 @@ inline const QString kHistoryPath = u"das-setup-state/history"_s;
 
 /// The value of the line "format" in the records that this program writes.
 inline constexpr int kRecordFormat = 2;
+/// Returns the format that the text of a record names, or 0 if it names none.
+int formatOfNodeRecord(const QByteArray &text);
 
 /// Returns the ID of a set of bundles, or of a run, that is created at `time`. IDs sort by time.
 QString deploymentIdAt(const QDateTime &time);
