@@ -109,9 +109,9 @@ std::optional<DeploymentInput> loadPlan(const QString &file, CommandContext &con
 /// added to the loaded plan.
 std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandContext &context);
 
-/// Returns the files that inspectPlan() has read, unless an error blocks `use`. Otherwise prints
-/// those errors, and sets the exit code: ExitFailure if all are about unreadable files, and else
-/// ExitUsage.
+/// Returns the files that inspectPlan() has read. If errors of the plan block `use`, prints them
+/// and returns std::nullopt. The exit code in `context` is then ExitFailure if each error is about
+/// an unreadable file, and ExitUsage otherwise.
 std::optional<PackInspectionResults> requireValidPlan(const DeploymentInput &input, PlanUse use,
                                                       CommandContext &context);
 

@@ -87,8 +87,8 @@ Result<> replaceFile(const QString &path, const QByteArray &bytes,
     if (permissions != kPrivateFileMode)
         return saveFile(target, bytes, replaced.exists() ? replaced.permissions() : permissions,
                         replaced);
-    // QSaveFile creates its file with the usual permissions, and whoever opened it then could read
-    // it later. A private file is therefore saved in a private folder first.
+    // QSaveFile creates its temporary file with the default permissions. Another user who opens it
+    // at that moment keeps access, so a file with a secret is written in a folder of mode 0700.
     const QTemporaryDir folder(target + u".XXXXXX"_s);
     if (!folder.isValid())
         return fail(Text::tr("cannot be written: %1").arg(folder.errorString()), path);
