@@ -71,7 +71,7 @@ void waitUntilPageIsLoaded(const das::SetupWizard &wizard)
     QTimer deadlinePollTimer; // Wakes the event loop regularly, so that the deadline is checked.
     deadlinePollTimer.start(50);
     QApplication::processEvents(QEventLoop::AllEvents, 50);
-    while (page->status().state == das::StepState::Running && !deadline.hasExpired())
+    while (page->status().state == das::State::Running && !deadline.hasExpired())
         QApplication::processEvents(QEventLoop::WaitForMoreEvents);
     QApplication::processEvents();
 }

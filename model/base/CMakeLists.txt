@@ -10,6 +10,7 @@ das_add_model_library(support
     result.cpp
     sha256.cpp
     shellquote.cpp
+    state.cpp
     timespan.cpp
 )
 target_link_libraries(das_support PUBLIC Qt6::Core PRIVATE das_translations)

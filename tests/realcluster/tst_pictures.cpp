@@ -62,10 +62,10 @@ private:
     void finishPage(const QString &nextStep)
     {
         const auto isGreen = [this] {
-            const StepState state = driver().wizard().currentPage()->status().state;
-            if (state == StepState::Error) // On a busy computer, a service can respond too late.
+            const State state = driver().wizard().currentPage()->status().state;
+            if (state == State::Error) // On a busy computer, a service can respond too late.
                 connectionTests().startMissing();
-            return state == StepState::Complete && connectionTests().counts().runningCount == 0;
+            return state == State::Passed && connectionTests().counts().runningCount == 0;
         };
         QVERIFY2(QTest::qWaitFor(isGreen, test::kBackgroundWorkTimeoutMs),
                  qPrintable(driver().detail()));

@@ -68,7 +68,7 @@ public:
         for (const QString &id : wizard.stepIds()) {
             session.markStepVisited(id);
             QVERIFY(wizard.goToStep(id));
-            QTRY_VERIFY(wizard.page(id)->status().state != StepState::Running);
+            QTRY_VERIFY(wizard.page(id)->status().state != State::Running);
             settleLayouts();
             inspect(wizard, id);
         }

@@ -11,7 +11,7 @@ namespace das::test {
 /// The predefined result of one check of a fake connection test.
 struct FakeCheckResult {
     CheckId id = CheckId::Server;
-    ProbeStatus status = ProbeStatus::Passed;
+    State status = State::Passed;
     QString summary = {};
     QString hint = {};
     ProbeFacts facts = {};
@@ -58,8 +58,7 @@ inline ProbeTask fakeConnectionTest(const QString &probeId, const QString &targe
 inline ProbeTask hangingConnectionTest(const QString &probeId, const QString &target,
                                        const QString &planFieldKey)
 {
-    return fakeConnectionTest(probeId, target, planFieldKey,
-                              {{CheckId::Server, ProbeStatus::Failed}},
+    return fakeConnectionTest(probeId, target, planFieldKey, {{CheckId::Server, State::Error}},
                               std::make_shared<QSemaphore>());
 }
 

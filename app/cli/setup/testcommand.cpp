@@ -55,7 +55,7 @@ QString hintWithCommand(const ProbeReport &report)
 Row rowOfReport(const ProbeReport &report)
 {
     // The text output uses the word "warning", as it does for the issues of a plan.
-    return {report.status == ProbeStatus::Warned ? u"warning"_s : probeStatusName(report.status),
+    return {report.status == State::Warning ? u"warning"_s : probeStatusName(report.status),
             report.target,
             report.title + u": "_s + report.summary,
             {hintWithCommand(report)}};
@@ -126,12 +126,12 @@ Row rowOfPassedChecks(const QList<ProbeReport> &passedReports)
     const QString targetText = targets.size() > kMaxListedTargets
                                    ? Text::tr("%n targets", nullptr, int(targets.size()))
                                    : targets.join(u", "_s);
-    return {probeStatusName(ProbeStatus::Passed), targetText, titles.join(u", "_s)};
+    return {probeStatusName(State::Passed), targetText, titles.join(u", "_s)};
 }
 
 bool hasSkippedSignIn(const QList<ProbeReport> &reports)
 {
-    return testVerdict(reports) == ProbeStatus::Skipped &&
+    return testVerdict(reports) == State::NotChecked &&
            std::ranges::count(reports, CheckId::SignIn, &ProbeReport::check) > 0;
 }
 
@@ -143,9 +143,9 @@ void printServiceReports(const QList<ProbeReport> &reports, const CommandContext
     QList<ProbeReport> passedReports;
     QList<ProbeReport> reportsToPrintIndividually;
     for (const ProbeReport &report : reports) {
-        if (report.status == ProbeStatus::Passed)
+        if (report.status == State::Passed)
             passedReports.append(report);
-        else if (report.status == ProbeStatus::Skipped && !reportsToPrintIndividually.isEmpty() &&
+        else if (report.status == State::NotChecked && !reportsToPrintIndividually.isEmpty() &&
                  reportsToPrintIndividually.last().target == report.target &&
                  reportsToPrintIndividually.last().summary == report.summary)
             reportsToPrintIndividually.last().title += u", "_s + report.title;
@@ -179,12 +179,12 @@ void printProbeReports(const QList<ProbeReport> &reports, CommandContext &contex
             [&service](const ProbeReport &report) { return report.probe != service; });
         printServiceReports(serviceReports, context);
     }
-    const auto count = [&reports](ProbeStatus status) {
+    const auto count = [&reports](State status) {
         return QString::number(std::ranges::count(reports, status, &ProbeReport::status));
     };
     context.printMessage(Text::tr("failed: %1, warnings: %2, skipped: %3, passed: %4")
-                             .arg(count(ProbeStatus::Failed), count(ProbeStatus::Warned),
-                                  count(ProbeStatus::Skipped), count(ProbeStatus::Passed)));
+                             .arg(count(State::Error), count(State::Warning),
+                                  count(State::NotChecked), count(State::Passed)));
 }
 
 void runProbeTasks(const ProbeInput &input, const QList<ProbeTask> &tasks,
@@ -202,7 +202,7 @@ void runProbeTasks(const ProbeInput &input, const QList<ProbeTask> &tasks,
     }
     rememberTestResults(input, reports);
     printProbeReports(reports, context);
-    if (std::ranges::count(reports, ProbeStatus::Failed, &ProbeReport::status) > 0)
+    if (std::ranges::count(reports, State::Error, &ProbeReport::status) > 0)
         context.exitCode = ExitIssuesFound;
     else
         context.suggestNextCommand(u"diff"_s);

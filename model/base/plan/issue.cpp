@@ -15,6 +15,13 @@ QString severityName(Severity severity)
     return u"error"_s;
 }
 
+State stateForSeverity(Severity severity)
+{
+    if (severity == Severity::Hint)
+        return State::Hint;
+    return severity == Severity::Warning ? State::Warning : State::Error;
+}
+
 QString FileLocation::text() const
 {
     return file + u':' + QString::number(line);

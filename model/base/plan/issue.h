@@ -4,6 +4,7 @@
 /// The common type for errors, warnings and hints. Validation rules, the import of installation
 /// folders and the log analysis create issues; the wizard and the command line display them.
 #include "base/support/literals.h"
+#include "base/support/state.h"
 
 #include <QFlags>
 #include <QString>
@@ -17,6 +18,7 @@ struct ClusterPlan;
 enum class Severity : quint8 { Hint, Warning, Error };
 /// Returns the untranslated name of the severity: "hint", "warning" or "error".
 QString severityName(Severity severity);
+State stateForSeverity(Severity severity);
 
 /// A position in a text file, such as a configuration file or a server log.
 struct FileLocation {

@@ -36,10 +36,10 @@ QString completedStepText(DeploymentStep step)
 DiagramElementState diagramStateForNode(const NodeProgress &node)
 {
     if (node.hasFailed)
-        return {StatusMark::Error, Text::tr("Failed"), node.message};
+        return {State::Error, Text::tr("Failed"), node.message};
     if (node.isBusy())
-        return {StatusMark::Busy, Text::tr("In progress"), node.activity};
-    return {node.step == DeploymentStep::Joined ? StatusMark::Passed : StatusMark::Unknown,
+        return {State::Running, Text::tr("In progress"), node.activity};
+    return {node.step == DeploymentStep::Joined ? State::Passed : State::NotChecked,
             completedStepText(node.step), node.message};
 }
 

@@ -84,12 +84,12 @@ bool signInFromNodes(Rollout &run, const ProbeInput &server, const QList<NodeCom
     for (qsizetype i = 0; i < commands.size(); ++i) {
         const CheckResult result = nodeSignInResult(server, outputs[i].output);
         NodeProgress &progress = run.progressForNode(commands[i].node);
-        if (result.status == ProbeStatus::Passed)
+        if (result.status == State::Passed)
             unproved.remove(commands[i].node);
-        if (result.status == ProbeStatus::Warned) {
+        if (result.status == State::Warning) {
             progress.warnings.append(result.summary);
             run.hostChecks[commands[i].node].messages.append({.text = result.summary});
-        } else if (result.status == ProbeStatus::Failed) {
+        } else if (result.status == State::Error) {
             const NodeFailure error{result.summary, result.hint};
             run.fail(commands[i].node, error);
             if (std::ranges::count(parseJdbcReplies(outputs[i].output),

@@ -9,15 +9,15 @@ namespace das {
 namespace {
 
 /// Returns the most important of the status icons `marks`. An error ranks highest, and
-/// StatusMark::Passed lowest.
-StatusMark mostImportantStatusMark(const QList<StatusMark> &marks)
+/// State::Passed lowest.
+State mostImportantStatusMark(const QList<State> &marks)
 {
-    for (const StatusMark mark : {StatusMark::Error, StatusMark::Busy, StatusMark::Unknown,
-                                  StatusMark::Warning, StatusMark::Passed}) {
+    for (const State mark :
+         {State::Error, State::Running, State::NotChecked, State::Warning, State::Passed}) {
         if (marks.contains(mark))
             return mark;
     }
-    return StatusMark::None;
+    return State::None;
 }
 
 QStringList failoverStateTexts(const NodeDiagnosis &node)
@@ -39,18 +39,18 @@ DiagramElementState diagramStateForRunningNode(const NodeDiagnosis &node)
     const auto count = [&node](Severity severity) {
         return static_cast<int>(std::ranges::count(node.issues, severity, &Issue::severity));
     };
-    DiagramElementState state{.mark = StatusMark::Passed, .status = Text::tr("Running")};
+    DiagramElementState state{.mark = State::Passed, .status = Text::tr("Running")};
     if (const int errors = count(Severity::Error); errors > 0)
-        state = {StatusMark::Error, Text::tr("Running, %n errors", nullptr, errors)};
+        state = {State::Error, Text::tr("Running, %n errors", nullptr, errors)};
     else if (const int warnings = count(Severity::Warning); warnings > 0)
-        state = {StatusMark::Warning, Text::tr("Running, %n warnings", nullptr, warnings)};
+        state = {State::Warning, Text::tr("Running, %n warnings", nullptr, warnings)};
     state.failoverStates = failoverStateTexts(node);
     return state;
 }
 
-StatusMark statusMarkForEventStep(const QList<TestEventStep> &eventSteps, TestEventStepKind kind)
+State statusMarkForEventStep(const QList<TestEventStep> &eventSteps, TestEventStepKind kind)
 {
-    QList<StatusMark> marks;
+    QList<State> marks;
     for (const TestEventStep &eventStep : eventSteps) {
         // The diagram has no arrow for the sign-in step, so the arrow for sending the event shows
         // its status. A successful sign-in is not shown, because it would look as if the event had
@@ -88,8 +88,8 @@ void showFailingJobsInDiagram(const QList<FunctionVerdict> &verdicts, TopologySt
     for (const FunctionVerdict &job : verdicts) {
         const QString arrow = arrowIds.value(job.function);
         if (job.verdict == Verdict::Failing && !arrow.isEmpty() &&
-            state.element(arrow).mark == StatusMark::None)
-            state.elements[arrow].mark = StatusMark::Error;
+            state.element(arrow).mark == State::None)
+            state.elements[arrow].mark = State::Error;
     }
 }
 
@@ -112,13 +112,12 @@ DiagramElementState diagramStateForService(const ServiceState &service,
                                            const QList<ServiceState> &services)
 {
     if (service.health == ServiceHealth::Unknown)
-        return {StatusMark::Unknown, Text::tr("Unknown"), service.message};
+        return {State::NotChecked, Text::tr("Unknown"), service.message};
     if (service.health == ServiceHealth::Up)
-        return {service.disconnectedNodes.isEmpty() ? StatusMark::Passed : StatusMark::Warning,
+        return {service.disconnectedNodes.isEmpty() ? State::Passed : State::Warning,
                 Text::tr("Responds"), service.message};
     const bool isReplaced = healthWithReplacements(service, services) == ServiceHealth::Up;
-    return {StatusMark::Error, isReplaced ? Text::tr("Partly down") : Text::tr("Down"),
-            service.message};
+    return {State::Error, isReplaced ? Text::tr("Partly down") : Text::tr("Down"), service.message};
 }
 
 DiagramElementState diagramStateForDiagnosis(const NodeDiagnosis &node)
@@ -126,21 +125,21 @@ DiagramElementState diagramStateForDiagnosis(const NodeDiagnosis &node)
     DiagramElementState state;
     switch (node.state) {
     case ServerState::Unknown:
-        state = {node.hasError() ? StatusMark::Error : StatusMark::Unknown, Text::tr("Unknown")};
+        state = {node.hasError() ? State::Error : State::NotChecked, Text::tr("Unknown")};
         break;
     case ServerState::Unreachable:
-        state = {StatusMark::Error, Text::tr("Unreachable")};
+        state = {State::Error, Text::tr("Unreachable")};
         break;
     case ServerState::Stopped:
-        state = {StatusMark::Error, Text::tr("Stopped")};
+        state = {State::Error, Text::tr("Stopped")};
         if (node.lacksFirstStart && !node.hasError())
-            state = {StatusMark::Unknown, Text::tr("Not started")};
+            state = {State::NotChecked, Text::tr("Not started")};
         break;
     case ServerState::Failed:
-        state = {StatusMark::Error, Text::tr("Start failed")};
+        state = {State::Error, Text::tr("Start failed")};
         break;
     case ServerState::Starting:
-        state = {node.hasError() ? StatusMark::Error : StatusMark::Busy, Text::tr("Starting")};
+        state = {node.hasError() ? State::Error : State::Running, Text::tr("Starting")};
         break;
     case ServerState::Running:
         state = diagramStateForRunningNode(node);
@@ -151,46 +150,46 @@ DiagramElementState diagramStateForDiagnosis(const NodeDiagnosis &node)
     return state;
 }
 
-StatusMark clusterStatusMark(const ClusterDiagnosis &diagnosis)
+State clusterStatusMark(const ClusterDiagnosis &diagnosis)
 {
     if (!diagnosis.isObserved())
-        return StatusMark::Unknown;
-    QList<StatusMark> marks;
+        return State::NotChecked;
+    QList<State> marks;
     for (const NodeDiagnosis &node : diagnosis.nodes)
         marks.append(diagramStateForDiagnosis(node).mark);
     for (const ClusterIssue &issue : diagnosis.issues)
-        marks.append(issue.isError() ? StatusMark::Error : StatusMark::Warning);
+        marks.append(issue.isError() ? State::Error : State::Warning);
     if (std::ranges::count(diagnosis.verdicts, Verdict::Unknown, &FunctionVerdict::verdict) > 0)
-        marks.append(StatusMark::Warning);
+        marks.append(State::Warning);
     if (std::ranges::count(diagnosis.verdicts, Verdict::Failing, &FunctionVerdict::verdict) > 0)
-        marks.append(StatusMark::Error);
+        marks.append(State::Error);
     return mostImportantStatusMark(marks);
 }
 
 DiagramElementState diagramStateForVerdict(const FunctionVerdict &verdict)
 {
     if (verdict.verdict == Verdict::Ok)
-        return {StatusMark::Passed, verdict.reason, verdict.reason};
+        return {State::Passed, verdict.reason, verdict.reason};
     if (verdict.verdict == Verdict::Failing)
-        return {StatusMark::Error, Text::tr("Failing"), verdict.reason};
-    return {StatusMark::Unknown, verdict.reason.isEmpty() ? Text::tr("Unknown") : verdict.reason,
+        return {State::Error, Text::tr("Failing"), verdict.reason};
+    return {State::NotChecked, verdict.reason.isEmpty() ? Text::tr("Unknown") : verdict.reason,
             verdict.reason};
 }
 
-StatusMark markForEventStepOutcome(TestEventStepOutcome outcome)
+State markForEventStepOutcome(TestEventStepOutcome outcome)
 {
     switch (outcome) {
     case TestEventStepOutcome::Running:
-        return StatusMark::Busy;
+        return State::Running;
     case TestEventStepOutcome::Passed:
-        return StatusMark::Passed;
+        return State::Passed;
     case TestEventStepOutcome::Failed:
-        return StatusMark::Error;
+        return State::Error;
     case TestEventStepOutcome::NotReadBack:
     case TestEventStepOutcome::Skipped:
         break;
     }
-    return StatusMark::Unknown;
+    return State::NotChecked;
 }
 
 TopologyState topologyStateForDiagnosis(const ClusterPlan &plan, const ClusterDiagnosis &diagnosis,
@@ -209,8 +208,8 @@ TopologyState topologyStateForDiagnosis(const ClusterPlan &plan, const ClusterDi
         statusMarkForEventStep(eventSteps, TestEventStepKind::Store);
     state.elements[kStoreToIndexerArrowId].mark =
         statusMarkForEventStep(eventSteps, TestEventStepKind::Index);
-    if (state.element(kReceiverToStoreArrowId).mark == StatusMark::Passed)
-        state.elements[eventStoreBoxId(plan)] = {StatusMark::Passed, Text::tr("Test event stored")};
+    if (state.element(kReceiverToStoreArrowId).mark == State::Passed)
+        state.elements[eventStoreBoxId(plan)] = {State::Passed, Text::tr("Test event stored")};
     showFailingJobsInDiagram(diagnosis.verdicts, state);
     showServicesInDiagram(diagnosis.services, plan, state);
     return state;

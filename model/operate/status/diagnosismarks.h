@@ -11,7 +11,7 @@
 namespace das {
 
 /// Returns how a node's box is shown in the topology diagram. Only a working node without warnings
-/// gets the status icon StatusMark::Passed.
+/// gets the status icon State::Passed.
 DiagramElementState diagramStateForDiagnosis(const NodeDiagnosis &node);
 
 /// Returns the ID of the card that shows `service`. Several servers can share a card.
@@ -20,15 +20,15 @@ QString cardIdOfService(const ServiceState &service, const ClusterPlan &plan);
 DiagramElementState diagramStateForService(const ServiceState &service,
                                            const QList<ServiceState> &services);
 
-/// Returns the status icon for the whole cluster. It is StatusMark::Passed only if every node and
+/// Returns the status icon for the whole cluster. It is State::Passed only if every node and
 /// every verdict has passed, and no service has an issue.
-StatusMark clusterStatusMark(const ClusterDiagnosis &diagnosis);
+State clusterStatusMark(const ClusterDiagnosis &diagnosis);
 
 /// Returns the icon for `verdict`, and what was observed. A failure has its reason only as the
 /// issue, because its cause is listed separately.
 DiagramElementState diagramStateForVerdict(const FunctionVerdict &verdict);
 
-StatusMark markForEventStepOutcome(TestEventStepOutcome outcome);
+State markForEventStepOutcome(TestEventStepOutcome outcome);
 
 /// Returns the status icons of the topology diagram for a running cluster. A node that is missing
 /// from `diagnosis` is shown as unknown, and so are all nodes if none was reached. The arrows show

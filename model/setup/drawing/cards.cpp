@@ -21,16 +21,17 @@ QString cardStatusText(const DiagramElementState &state)
     if (!state.status.isEmpty())
         return state.status;
     switch (state.mark) {
-    case StatusMark::None:
-    case StatusMark::Busy:
+    case State::None:
+    case State::Running:
+    case State::Hint:
         break;
-    case StatusMark::Unknown:
+    case State::NotChecked:
         return Text::tr("Not tested");
-    case StatusMark::Passed:
+    case State::Passed:
         return Text::tr("Test passed");
-    case StatusMark::Warning:
+    case State::Warning:
         return Text::tr("Warning");
-    case StatusMark::Error:
+    case State::Error:
         return state.reachable ? Text::tr("Error") : Text::tr("No response");
     }
     return {};
@@ -63,17 +64,16 @@ qreal widthOfValueLine(const Paragraph &line, const TextMeasure &measure)
 QList<Paragraph> cardParagraphs(const Card &card)
 {
     const DiagramElementState &state = card.state;
-    const ColourRole colour = statusMarkColour(state.mark);
+    const ColourRole colour = stateColour(state.mark);
     QList<Paragraph> paragraphs = QList<Paragraph>{{{card.name}, state.mark}} + card.lines;
     if (!card.foldedIds.isEmpty())
         paragraphs.last().runs.append({{u" "_s}, {foldedCountText(card), ColourRole::Busy}});
     if (card.isNode) {
         // The green mark alone says that a test has passed.
-        const QString status =
-            state.mark == StatusMark::Passed ? state.status : cardStatusText(state);
+        const QString status = state.mark == State::Passed ? state.status : cardStatusText(state);
         paragraphs.append(
             paragraph(joinedByCommas(QStringList{status} + state.failoverStates), colour));
-    } else if (state.mark != StatusMark::Passed && !cardStatusText(state).isEmpty()) {
+    } else if (state.mark != State::Passed && !cardStatusText(state).isEmpty()) {
         paragraphs.first().runs.append({{u" "_s}, {cardStatusText(state), colour}});
     }
     return paragraphs;
@@ -103,10 +103,10 @@ DiagramBox cardBox(const Card &card, const QSizeF &size)
                    .label = cardLabel(card),
                    .details = cardDetails(card),
                    .foldedIds = card.foldedIds};
-    if (card.state.mark >= StatusMark::Warning) {
+    if (card.state.mark >= State::Warning) {
         box.fill =
-            card.state.mark == StatusMark::Error ? ColourRole::ErrorTint : ColourRole::WarningTint;
-        box.edge = statusMarkColour(card.state.mark);
+            card.state.mark == State::Error ? ColourRole::ErrorTint : ColourRole::WarningTint;
+        box.edge = stateColour(card.state.mark);
         box.edgeWidth = 1.5;
     }
     return box;
@@ -116,7 +116,7 @@ DiagramBox cardBox(const Card &card, const QSizeF &size)
 
 qreal cardWidth(const Card &card, const TextMeasure &measure)
 {
-    qreal textWidth = unwrappedWidth({{card.name}, StatusMark::Unknown}, measure);
+    qreal textWidth = unwrappedWidth({{card.name}, State::NotChecked}, measure);
     for (qsizetype i = 0; i < card.lines.size(); ++i)
         textWidth = std::max(textWidth, card.isNode && i > 0
                                             ? widthOfValueLine(card.lines[i], measure)

@@ -119,12 +119,12 @@ Paragraph serverLine(const QString &address, const DiagramElementState &state,
     const auto deviation = std::ranges::find_if(deviations, [&host](const Deviation &candidate) {
         return !candidate.where.startsWith("nodes/"_L1) && candidate.address == host;
     });
-    const StatusMark icon = state.mark < StatusMark::Warning ? StatusMark::None : state.mark;
+    const State icon = state.mark < State::Warning ? State::None : state.mark;
     if (!host.isEmpty() && deviation != deviations.end())
         return {addressRuns(host, &*deviation) << TextRun{address.sliced(host.size())}, icon};
-    if (icon == StatusMark::None)
+    if (icon == State::None)
         return paragraph(address.isEmpty() ? Text::tr("No address") : address);
-    return {{{address, statusMarkColour(icon)}}, icon};
+    return {{{address, stateColour(icon)}}, icon};
 }
 
 /// Returns the card of `service` without its detail.
@@ -141,7 +141,7 @@ Card serviceCard(const TopologyService &service, const ClusterPlan &plan,
                 ? state.element(zooKeeperServerKey(plan.eventStore.zookeeperQuorum.value(i)))
                 : DiagramElementState();
         card.lines.append(serverLine(service.addresses.value(i), server, deviations));
-        if (server.mark >= StatusMark::Warning && server.issue != card.state.issue)
+        if (server.mark >= State::Warning && server.issue != card.state.issue)
             card.remarks.append(server.issue);
     }
     return card;
@@ -162,7 +162,7 @@ void addServiceGroups(ClusterGroups &groups, const ClusterPlan &plan, const Prod
             card.lines.last().runs += {{u" "_s}, {service.detail, ColourRole::Secondary}};
         (isOfEventStore ? groups.eventStore : groups.sharedServices).cards.append(card);
     }
-    if (state.element(kEventStoreGroupId).mark != StatusMark::Unknown)
+    if (state.element(kEventStoreGroupId).mark != State::NotChecked)
         groups.eventStore.caption = retentionCaption(plan);
     if (!plan.cluster.loadBalancerHostName.isEmpty())
         groups.loadBalancer = Card{.boxId = kLoadBalancerCardId,

@@ -194,7 +194,7 @@ QList<Card> foldEqualCards(const QList<Card> &cards, const QSet<QString> &unfold
     for (qsizetype i = 0; i < cards.size(); ++i) {
         const Card &card = cards[i];
         const bool needsAttention =
-            card.state.mark == StatusMark::Busy || card.state.mark >= StatusMark::Warning;
+            card.state.mark == State::Running || card.state.mark >= State::Warning;
         const bool hasOwnCard = unfoldedIds.contains(card.boxId) ||
                                 (needsAttention && statesByFamily[familyKeys[i]].size() > 1);
         const QString key = hasOwnCard ? card.boxId : familyKeys[i] + stateKey(card.state);

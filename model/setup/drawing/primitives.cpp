@@ -14,26 +14,11 @@ constexpr qreal kStatusIconIndent = 19;
 constexpr qreal kMarkPadding = 3;
 constexpr qreal kRoundingTolerance = 0.01;
 
-struct StatusMarkStyle {
-    QLatin1StringView iconName;
-    ColourRole colour;
-};
-
-/// The styles in the order of StatusMark.
-constexpr std::array kStatusMarkStyles{
-    StatusMarkStyle{{}, ColourRole::Secondary},
-    StatusMarkStyle{"todo"_L1, ColourRole::Secondary},
-    StatusMarkStyle{"running"_L1, ColourRole::Busy},
-    StatusMarkStyle{"ok"_L1, ColourRole::Passed},
-    StatusMarkStyle{"warning"_L1, ColourRole::Warning},
-    StatusMarkStyle{"error"_L1, ColourRole::Error},
-};
-
-void addStatusIcon(TopologyDiagram &diagram, const QString &boxId, StatusMark mark, QPointF centre)
+void addStatusIcon(TopologyDiagram &diagram, const QString &boxId, State mark, QPointF centre)
 {
     QRectF rect(0, 0, kStatusIconSize, kStatusIconSize);
     rect.moveCenter(centre);
-    diagram.icons.append({statusMarkIconName(mark), rect, statusMarkColour(mark), boxId});
+    diagram.icons.append({stateIconName(mark), rect, stateColour(mark), boxId});
 }
 
 /// Returns the text of `run` in a drawable form that keeps the spaces at its ends.
@@ -173,7 +158,7 @@ Paragraph paragraph(const QString &text, ColourRole colour, bool bold)
 
 qreal unwrappedWidth(const Paragraph &text, const TextMeasure &measure)
 {
-    qreal width = text.icon == StatusMark::None ? 0 : kStatusIconIndent;
+    qreal width = text.icon == State::None ? 0 : kStatusIconIndent;
     for (const TextRun &run : text.runs)
         width += measure(drawableRunText(run), run.bold) + 2 * runPadding(run);
     return width;
@@ -190,7 +175,7 @@ TopologyDiagram layOutText(const QList<Paragraph> &paragraphs, const TextFrame &
     TopologyDiagram shapes;
     qreal top = 0;
     for (const Paragraph &text : paragraphs) {
-        const qreal indent = text.icon == StatusMark::None ? 0 : kStatusIconIndent;
+        const qreal indent = text.icon == State::None ? 0 : kStatusIconIndent;
         if (indent > 0)
             addStatusIcon(shapes, frame.boxId, text.icon,
                           {kStatusIconSize / 2, top + lineHeight / 2});
@@ -237,10 +222,10 @@ void addBox(TopologyDiagram &diagram, const DiagramBox &box)
     diagram.bounds |= box.rect;
 }
 
-void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line, StatusMark mark)
+void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line, State mark)
 {
     constexpr qreal kArrowTipGap = 2;
-    const bool hasStatusMark = mark != StatusMark::None;
+    const bool hasStatusMark = mark != State::None;
     const qreal arrowHeadLength = hasStatusMark ? 10 : 8;
     const QPointF unitDirection = (line.p2() - line.p1()) / line.length();
     const QPointF normal(-unitDirection.y(), unitDirection.x());
@@ -250,20 +235,29 @@ void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line, S
     diagram.arrows.append({.id = id,
                            .start = line.p1() + unitDirection * kArrowTipGap,
                            .head = {arrowTip, base + arrowHeadHalfWidth, base - arrowHeadHalfWidth},
-                           .colour = hasStatusMark ? statusMarkColour(mark) : ColourRole::Link,
+                           .colour = hasStatusMark ? stateColour(mark) : ColourRole::Link,
                            .width = hasStatusMark ? 2.6 : 1.6});
     if (hasStatusMark)
         addStatusIcon(diagram, {}, mark, line.center() + normal * 15);
 }
 
-QString statusMarkIconName(StatusMark mark)
+ColourRole stateColour(State state)
 {
-    return kStatusMarkStyles.at(std::size_t(mark)).iconName;
-}
-
-ColourRole statusMarkColour(StatusMark mark)
-{
-    return kStatusMarkStyles.at(std::size_t(mark)).colour;
+    switch (state) {
+    case State::None:
+    case State::NotChecked:
+    case State::Hint:
+        break;
+    case State::Running:
+        return ColourRole::Busy;
+    case State::Passed:
+        return ColourRole::Passed;
+    case State::Warning:
+        return ColourRole::Warning;
+    case State::Error:
+        return ColourRole::Error;
+    }
+    return ColourRole::Secondary;
 }
 
 } // namespace das

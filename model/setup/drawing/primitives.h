@@ -13,7 +13,7 @@ inline constexpr qreal kDiagramLineHeight = 16;
 /// A text that begins on a line of its own, and continues on further lines if it is too wide.
 struct Paragraph {
     QList<TextRun> runs = {};
-    StatusMark icon = StatusMark::None; ///< The icon in front of the text.
+    State icon = State::None; ///< The icon in front of the text.
 
     QString text() const;
 };
@@ -43,16 +43,11 @@ QRectF place(TopologyDiagram &diagram, TopologyDiagram part, QPointF position);
 
 void addBox(TopologyDiagram &diagram, const DiagramBox &box);
 
-/// Adds an arrow along `line`. A status `mark`, such as StatusMark::Error, gives the arrow its
+/// Adds an arrow along `line`. A status `mark`, such as State::Error, gives the arrow its
 /// colour and an icon.
 void addArrow(TopologyDiagram &diagram, const QString &id, const QLineF &line,
-              StatusMark mark = StatusMark::None);
+              State mark = State::None);
 
-/// Returns the name of the icon for a status such as StatusMark::Error, or an empty string for
-/// StatusMark::None.
-QString statusMarkIconName(StatusMark mark);
-/// Returns the colour for a status such as StatusMark::Error. StatusMark::None and
-/// StatusMark::Unknown are grey.
-ColourRole statusMarkColour(StatusMark mark);
+ColourRole stateColour(State state);
 
 } // namespace das

@@ -121,7 +121,7 @@ private:
     void addEventFlow()
     {
         const qreal x = m_store.center().x();
-        const StatusMark indexingMark = m_state.element(kStoreToIndexerArrowId).mark;
+        const State indexingMark = m_state.element(kStoreToIndexerArrowId).mark;
         if (!m_receivers.isNull()) {
             const QLineF line = addClientArrow(kPublisherToReceiverArrowId, m_groups.eventPorts,
                                                m_receivers, Qt::TopEdge);
@@ -138,7 +138,7 @@ private:
                      m_state.element(kReceiverToStoreArrowId).mark);
             if (readsStore)
                 addArrow(m_diagram, u"flow:read"_s, {m_store.left(), -y, m_receivers.right(), -y},
-                         m_indexers.isNull() ? indexingMark : StatusMark::None);
+                         m_indexers.isNull() ? indexingMark : State::None);
         }
         if (!m_analyzers.isNull()) {
             const QLineF line(x, m_store.top(), x, m_analyzers.bottom());
@@ -244,7 +244,7 @@ QStringList issuesAndQuestions(const ClusterGroups &groups)
     QStringList notes;
     for (const CardGroup *group : groupsInReadingOrder(groups)) {
         for (const Card &card : group->cards) {
-            if (card.state.mark >= StatusMark::Warning && !card.state.issue.isEmpty())
+            if (card.state.mark >= State::Warning && !card.state.issue.isEmpty())
                 notes.append(u"%1: %2"_s.arg(card.name.text, card.state.issue));
         }
     }

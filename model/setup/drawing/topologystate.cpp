@@ -36,13 +36,6 @@ QString findBoxIdForPlanSetting(const QString &where, const ClusterPlan &plan,
     return key == "hdfs"_L1 || key == "dfsDataDir"_L1 ? kHdfsCardId : kHBaseCardId;
 }
 
-StatusMark markForSeverity(Severity severity)
-{
-    if (severity == Severity::Hint)
-        return StatusMark::None;
-    return severity == Severity::Warning ? StatusMark::Warning : StatusMark::Error;
-}
-
 } // namespace
 
 QString databaseCardId(const ClusterPlan &plan, const QString &connection)
@@ -95,12 +88,12 @@ TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
     TopologyState state;
     const ClusterPlan allConnections = withConnectionsAddedFromJdbcUrls(plan);
     for (const DatabaseConnection &connection : allConnections.connections)
-        state.elements[databaseCardId(plan, connection.name)].mark = StatusMark::Unknown;
+        state.elements[databaseCardId(plan, connection.name)].mark = State::NotChecked;
     for (const QLatin1StringView service :
          {kZooKeeperCardId, kHBaseCardId, kHdfsCardId, kSubversionCardId})
-        state.elements[service].mark = StatusMark::Unknown;
+        state.elements[service].mark = State::NotChecked;
     for (const QString &host : plan.eventStore.zookeeperQuorum)
-        state.elements[zooKeeperServerKey(host)].mark = StatusMark::Unknown;
+        state.elements[zooKeeperServerKey(host)].mark = State::NotChecked;
 
     state.errorCount = int(std::ranges::count(issues, Severity::Error, &Issue::severity));
     state.warningCount = int(std::ranges::count(issues, Severity::Warning, &Issue::severity));
@@ -111,7 +104,8 @@ TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
         if (box.isEmpty())
             continue;
         DiagramElementState &element = state.elements[box];
-        const StatusMark mark = markForSeverity(issue.severity);
+        const State mark =
+            issue.severity == Severity::Hint ? State::None : stateForSeverity(issue.severity);
         if (element.issue.isEmpty() || mark > element.mark)
             element.issue = issue.message;
         element.mark = std::max(element.mark, mark);

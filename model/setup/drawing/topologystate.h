@@ -11,15 +11,11 @@
 
 namespace das {
 
-/// The status of a box or an arrow in the cluster diagram, shown as an icon and a colour. The
-/// values are in order of increasing priority: if several apply, the highest is shown.
-enum class StatusMark : quint8 { None, Unknown, Busy, Passed, Warning, Error };
-
 /// The status that the cluster diagram shows for one node, service, ZooKeeper server or arrow.
 struct DiagramElementState {
-    StatusMark mark = StatusMark::None;
+    State mark = State::None;
     /// The status text that the diagram shows, such as "Running". If it is empty, the diagram shows
-    /// a default text for the element's StatusMark, such as "Not tested".
+    /// a default text for the element's State, such as "Not tested".
     QString status = {};
     QString issue = {};              ///< The message of the worst issue.
     QStringList failoverStates = {}; ///< For example, "Active" and "Spark standby".

@@ -33,8 +33,7 @@ QVariantMap readinessValues(const Readiness &readiness)
     QStringList readySubjects;
     QList<QDateTime> testTimes;
     for (const ReadinessRow &row : readiness.rows) {
-        if (row.state() != ReadinessRow::State::Ok || row.hasWarning() ||
-            row.advisedMaxConnections > 0) {
+        if (row.state() != State::Passed || row.advisedMaxConnections > 0) {
             openRows.append(QVariantMap{{u"state"_s, row.stateKeyword()},
                                         {u"title"_s, row.title()},
                                         {u"description"_s, row.description()}});

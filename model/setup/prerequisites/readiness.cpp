@@ -49,17 +49,11 @@ QString observationSentence(const ReadinessRow &row)
 
 } // namespace
 
-ReadinessRow::State ReadinessRow::state() const
+State ReadinessRow::state() const
 {
-    if (observation <= Observation::ReadyWithWarnings)
-        return State::Ok;
-    return observation <= Observation::OtherPassword ? State::NotChecked : State::Failing;
-}
-
-bool ReadinessRow::hasWarning() const
-{
-    return observation == Observation::ReadyWithWarnings ||
-           (observation == Observation::Ready && isDriverUntested);
+    if (!isReady())
+        return observation <= Observation::OtherPassword ? State::NotChecked : State::Error;
+    return observation == Observation::Ready && !isDriverUntested ? State::Passed : State::Warning;
 }
 
 ReadinessRow::Action ReadinessRow::action() const
@@ -87,8 +81,9 @@ ReadinessRow::Action ReadinessRow::action() const
 
 QString ReadinessRow::stateKeyword() const
 {
-    static const QStringList keywords{u"ok"_s, u"failing"_s, u"not checked"_s};
-    return hasWarning() ? u"warning"_s : keywords[qsizetype(state())];
+    if (isReady())
+        return state() == State::Passed ? u"ok"_s : u"warning"_s;
+    return state() == State::Error ? u"failing"_s : u"not checked"_s;
 }
 
 QString ReadinessRow::title() const
@@ -130,9 +125,7 @@ QString ReadinessRow::description() const
 QList<ReadinessRow> Readiness::openRows() const
 {
     QList<ReadinessRow> open = rows;
-    open.removeIf([](const ReadinessRow &row) {
-        return row.state() == ReadinessRow::State::Ok && !row.hasWarning();
-    });
+    open.removeIf([](const ReadinessRow &row) { return row.state() == State::Passed; });
     return open;
 }
 
@@ -151,7 +144,7 @@ bool Readiness::isReady(ReadinessRow::Subject subject) const
 {
     return std::ranges::count(rows, subject, &ReadinessRow::subject) > 0 &&
            std::ranges::all_of(rows, [subject](const ReadinessRow &row) {
-               return row.subject != subject || row.state() == ReadinessRow::State::Ok;
+               return row.subject != subject || row.isReady();
            });
 }
 
@@ -172,8 +165,7 @@ void Readiness::distrustPasswords(const QStringList &passwordNames)
 {
     const auto isDistrusted = [&](const QString &name) { return passwordNames.contains(name); };
     for (ReadinessRow &row : rows) {
-        if (row.state() == ReadinessRow::State::Ok &&
-            std::ranges::any_of(row.passwordNames, isDistrusted))
+        if (row.isReady() && std::ranges::any_of(row.passwordNames, isDistrusted))
             row.observation = ReadinessRow::Observation::OtherPassword;
     }
 }

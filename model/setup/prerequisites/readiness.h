@@ -27,7 +27,6 @@ struct ReadinessRow {
         DatabasesMissing, ///< The databases in `names` are missing, or lack their tables.
         JarsMissing,      ///< The jars in `names` are missing.
     };
-    enum class State : quint8 { Ok, Failing, NotChecked };
     /// Lists the remedies for a row that is not ok. The command line words each as a sentence.
     enum class Action : quint8 {
         None,
@@ -50,9 +49,9 @@ struct ReadinessRow {
     /// True if the test of a database server has passed without running the nodes' present driver.
     bool isDriverUntested = false;
 
+    /// Returns true if the test has passed, even if a warning or an untested driver leaves a doubt.
+    bool isReady() const { return observation <= Observation::ReadyWithWarnings; }
     State state() const;
-    /// Returns true if the state is Ok, but a warning or an untested driver leaves a doubt.
-    bool hasWarning() const;
     Action action() const;
     /// Returns "ok", "warning", "failing" or "not checked". The keyword is not translated.
     QString stateKeyword() const;

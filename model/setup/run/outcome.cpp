@@ -70,8 +70,7 @@ Outcome outcomeInFolders(const DeploymentResult &result)
         .headline = Text::tr("%n nodes configured", nullptr, changedCount),
         .details = {Text::tr("A backup is kept in each folder. No server was started.")}};
     const RemainingWork &work = result.handover.work;
-    if (std::ranges::count(work.readiness.rows, ReadinessRow::State::Failing,
-                           &ReadinessRow::state) > 0)
+    if (std::ranges::count(work.readiness.rows, State::Error, &ReadinessRow::state) > 0)
         outcome.severity = Outcome::Severity::Warning;
     if (work.readiness.lacksDriver())
         outcome.headline = Text::tr("%n nodes configured, but the database driver is missing",

@@ -24,19 +24,14 @@ const ProbeReport *reportOfCheck(const QList<ProbeReport> &reports, CheckId chec
 Observation observationOfReports(const QList<ProbeReport> &reports)
 {
     const ProbeReport *signIn = reportOfCheck(reports, CheckId::SignIn);
-    if (signIn != nullptr && signIn->status == ProbeStatus::Failed)
+    if (signIn != nullptr && signIn->status == State::Error)
         return Observation::SignInRefused;
-    switch (testVerdict(reports)) {
-    case ProbeStatus::Failed:
+    const State verdict = testVerdict(reports);
+    if (verdict == State::Error)
         return Observation::TestFailed;
-    case ProbeStatus::Warned:
+    if (verdict == State::Warning)
         return Observation::ReadyWithWarnings;
-    case ProbeStatus::Passed:
-        return Observation::Ready;
-    case ProbeStatus::Skipped:
-        break;
-    }
-    return Observation::NotChecked;
+    return verdict == State::Passed ? Observation::Ready : Observation::NotChecked;
 }
 
 /// Returns the row of the only database server of `plan`. `reports` are those of all its hosts.
@@ -45,7 +40,7 @@ ReadinessRow databaseServerRow(const ClusterPlan &plan, const QList<ProbeReport>
     ReadinessRow row{.subject = Subject::Databases, .observation = observationOfReports(reports)};
     bool wereDatabasesChecked = false;
     for (const ProbeReport &report : reports) {
-        if (report.check == CheckId::Databases && report.status != ProbeStatus::Skipped &&
+        if (report.check == CheckId::Databases && report.status != State::NotChecked &&
             !std::exchange(wereDatabasesChecked, true))
             row.names =
                 unpreparedDatabases(plan, report.facts.databases.value_or(DatabaseInventory()));
@@ -54,17 +49,17 @@ ReadinessRow databaseServerRow(const ClusterPlan &plan, const QList<ProbeReport>
                 std::max(row.advisedMaxConnections, report.facts.connections->advised);
     }
     const ProbeReport *driver = reportOfCheck(reports, CheckId::Driver);
-    if (driver != nullptr && driver->status == ProbeStatus::Failed)
+    if (driver != nullptr && driver->status == State::Error)
         row.names.clear(); // Creating the databases would not help.
     if (!row.names.isEmpty())
         row.observation = Observation::DatabasesMissing;
-    else if (row.state() == ReadinessRow::State::Ok && !wereDatabasesChecked)
+    else if (row.isReady() && !wereDatabasesChecked)
         row.observation = reportOfCheck(reports, CheckId::Databases) == nullptr
                               ? Observation::OnlySignedIn
                               : Observation::DatabasesNotChecked;
     const auto hasRunDriver = [](const ProbeReport &report) { return report.facts.wasDriverRun; };
-    row.isDriverUntested = row.state() == ReadinessRow::State::Ok &&
-                           std::ranges::none_of(reports, hasRunDriver) && !usesSamplePack(plan);
+    row.isDriverUntested =
+        row.isReady() && std::ranges::none_of(reports, hasRunDriver) && !usesSamplePack(plan);
     return row;
 }
 

@@ -35,7 +35,7 @@ CheckResult checkClockDifference(const QString &server, const QDateTime &serverT
         result.summary = Text::tr("The clocks of %1 and this computer agree").arg(server);
         return result;
     }
-    result.status = ProbeStatus::Warned;
+    result.status = State::Warning;
     result.summary =
         clockDifferenceMs > 0
             ? Text::tr("The clock of %1 is %2 ahead of this computer's").arg(server, differenceText)

@@ -163,12 +163,12 @@ Result<QString> testDatabasePasswords(const DeploymentInput &input, const Cancel
 {
     const QList<ProbeReport> signIns =
         testDatabasesUpTo(CheckId::SignIn, {input.plan, input.profile, input.secrets}, isCancelled);
-    const auto refusal = std::ranges::find(signIns, ProbeStatus::Failed, &ProbeReport::status);
+    const auto refusal = std::ranges::find(signIns, State::Error, &ProbeReport::status);
     if (refusal != signIns.end())
         return fail(
             Text::tr("The new database password was not written: %1").arg(refusal->summary));
     return signIns.isEmpty() ||
-                   std::ranges::count(signIns, ProbeStatus::Skipped, &ProbeReport::status) > 0
+                   std::ranges::count(signIns, State::NotChecked, &ProbeReport::status) > 0
                ? Text::tr("This computer could not test the new database password.")
                : QString();
 }
@@ -181,7 +181,7 @@ QStringList refusedDatabaseSignIns(const ProbeInput &input, const CancelCheck &i
             continue;
         for (const ProbeReport &report :
              testDatabasesUpTo(CheckId::SignIn, {plan, input.profile, secrets}, isCancelled)) {
-            if (report.status == ProbeStatus::Failed)
+            if (report.status == State::Error)
                 refusals.append(report.summary);
         }
     }

@@ -10,19 +10,13 @@
 
 namespace das {
 
-QString probeStatusName(ProbeStatus status)
+QString probeStatusName(State status)
 {
-    switch (status) {
-    case ProbeStatus::Passed:
-        return u"passed"_s;
-    case ProbeStatus::Warned:
-        return u"warned"_s;
-    case ProbeStatus::Failed:
+    if (status == State::Error)
         return u"failed"_s;
-    case ProbeStatus::Skipped:
-        break;
-    }
-    return u"skipped"_s;
+    if (status == State::Warning)
+        return u"warned"_s;
+    return status == State::Passed ? u"passed"_s : u"skipped"_s;
 }
 
 QJsonObject factsAndDetailsToJson(const ProbeReport &report)
@@ -82,8 +76,8 @@ void ProbeRun::report(CheckId check, const CheckResult &result)
                 result.summary, result.hint, result.details, result.facts, duration});
 }
 
-void ProbeRun::report(CheckId check, ProbeStatus status, const QString &summary,
-                      const QString &hint, const QVariantMap &details)
+void ProbeRun::report(CheckId check, State status, const QString &summary, const QString &hint,
+                      const QVariantMap &details)
 {
     report(check, {status, summary, hint, details});
 }
@@ -92,14 +86,14 @@ void ProbeRun::skipRemainingChecks(const QString &skipReason)
 {
     for (const CheckId check : std::as_const(m_task.checks)) {
         if (!m_reportedChecks.contains(check))
-            report(check, ProbeStatus::Skipped, skipReason);
+            report(check, State::NotChecked, skipReason);
     }
 }
 
 void ProbeRun::failAndSkipRemaining(CheckId check, const ProbeError &fault,
                                     const QString &skipReason, const QVariantMap &details)
 {
-    report(check, ProbeStatus::Failed, fault.summary, fault.hint, details);
+    report(check, State::Error, fault.summary, fault.hint, details);
     skipRemainingChecks(skipReason);
 }
 

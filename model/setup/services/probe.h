@@ -12,6 +12,7 @@
 #include "base/profile/productprofile.h"
 #include "base/support/progresscallbacks.h"
 #include "base/support/result.h"
+#include "base/support/state.h"
 #include "setup/services/checkid.h"
 #include "setup/services/probefacts.h"
 
@@ -26,9 +27,9 @@
 
 namespace das {
 
-enum class ProbeStatus : quint8 { Passed, Warned, Failed, Skipped };
-/// Returns the untranslated name of a status: "passed", "warned", "failed" or "skipped".
-QString probeStatusName(ProbeStatus status);
+/// Returns the untranslated name of the state of a check: "passed", "warned", "failed" or
+/// "skipped".
+QString probeStatusName(State status);
 
 /// The names of the connection tests, as `das-setup test --only` accepts them.
 inline constexpr QLatin1StringView kDatabaseProbeName{"databases"};
@@ -49,7 +50,7 @@ struct ProbeReport {
     QString target;
     /// The path of the plan setting that contains the tested address, such as "eventStore/hdfs".
     QString where;
-    ProbeStatus status = ProbeStatus::Skipped;
+    State status = State::NotChecked;
     /// One sentence that describes the result.
     QString summary;
     /// Advice for the user. Empty if no action is needed.
@@ -66,7 +67,7 @@ QJsonObject factsAndDetailsToJson(const ProbeReport &report);
 
 /// The outcome of one step of a connection test. ProbeReport explains the members.
 struct CheckResult {
-    ProbeStatus status = ProbeStatus::Passed;
+    State status = State::Passed;
     QString summary;
     QString hint = {};
     QVariantMap details = {};
@@ -181,7 +182,7 @@ public:
     /// duration.
     void report(CheckId check, const CheckResult &result);
     /// Reports a result that has no ProbeFacts.
-    void report(CheckId check, ProbeStatus status, const QString &summary, const QString &hint = {},
+    void report(CheckId check, State status, const QString &summary, const QString &hint = {},
                 const QVariantMap &details = {});
     /// Reports every check that has no report yet as skipped, with `skipReason` as the summary.
     void skipRemainingChecks(const QString &skipReason);

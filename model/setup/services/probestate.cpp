@@ -8,26 +8,10 @@ namespace das {
 
 namespace {
 
-StatusMark toDiagramStatusMark(ProbeStatus status)
-{
-    switch (status) {
-    case ProbeStatus::Skipped:
-        return StatusMark::Unknown;
-    case ProbeStatus::Passed:
-        return StatusMark::Passed;
-    case ProbeStatus::Warned:
-        return StatusMark::Warning;
-    case ProbeStatus::Failed:
-        break;
-    }
-    return StatusMark::Error;
-}
-
 /// Returns the first report with the worst status, or nullptr for an empty list.
 const ProbeReport *worstReport(const QList<ProbeReport> &reports)
 {
-    const auto worstTargetReport = std::ranges::max_element(
-        reports, {}, [](const ProbeReport &report) { return toDiagramStatusMark(report.status); });
+    const auto worstTargetReport = std::ranges::max_element(reports, {}, &ProbeReport::status);
     return worstTargetReport == reports.end() ? nullptr : &*worstTargetReport;
 }
 
@@ -67,10 +51,9 @@ QList<ProbeReportsOfTarget> groupByTarget(const QList<ProbeReport> &reports)
 bool isUnreachable(const QList<ProbeReport> &reports)
 {
     const auto isPassedOrWarned = [](const ProbeReport &report) {
-        return report.status == ProbeStatus::Passed || report.status == ProbeStatus::Warned;
+        return report.status == State::Passed || report.status == State::Warning;
     };
-    return worstStatus(reports) == ProbeStatus::Failed &&
-           std::ranges::none_of(reports, isPassedOrWarned);
+    return worstStatus(reports) == State::Error && std::ranges::none_of(reports, isPassedOrWarned);
 }
 
 /// Returns the numeric server version in the reports, such as "5.7.44" for "5.7.44-log". Skips
@@ -90,10 +73,10 @@ QString findServerVersion(const QList<ProbeReport> &reports)
 /// server works.
 void showReportOnDiagramElement(DiagramElementState &element, const ProbeReport &worstTargetReport)
 {
-    const StatusMark mark = toDiagramStatusMark(worstTargetReport.status);
-    if (worstTargetReport.probe == kHostsProbeName && mark <= StatusMark::Passed)
+    const State mark = worstTargetReport.status;
+    if (worstTargetReport.probe == kHostsProbeName && mark <= State::Passed)
         return;
-    if (mark > element.mark && mark >= StatusMark::Warning)
+    if (mark > element.mark && mark >= State::Warning)
         element.issue = worstTargetReport.summary;
     element.mark = std::max(element.mark, mark);
 }
@@ -107,12 +90,12 @@ void showZooKeeperResultsInDiagram(TopologyState &state,
         return;
     const bool isAnyUntested =
         std::ranges::any_of(zooKeeperServers, [](const ProbeReportsOfTarget &member) {
-            return worstStatus(member.reports) == ProbeStatus::Skipped;
+            return worstStatus(member.reports) == State::NotChecked;
         });
     DiagramElementState &card = state.elements[kZooKeeperCardId];
     for (const ProbeReportsOfTarget &member : zooKeeperServers) {
         const ProbeReport &report = *worstReport(member.reports);
-        if (report.status != ProbeStatus::Passed || !isAnyUntested)
+        if (report.status != State::Passed || !isAnyUntested)
             showReportOnDiagramElement(card, report);
     }
     card.reachable =
@@ -137,24 +120,23 @@ QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan,
 
 } // namespace
 
-ProbeStatus worstStatus(const QList<ProbeReport> &reports)
+State worstStatus(const QList<ProbeReport> &reports)
 {
     const ProbeReport *worstTargetReport = worstReport(reports);
-    return worstTargetReport == nullptr ? ProbeStatus::Skipped : worstTargetReport->status;
+    return worstTargetReport == nullptr ? State::NotChecked : worstTargetReport->status;
 }
 
-ProbeStatus testVerdict(const QList<ProbeReport> &reports)
+State testVerdict(const QList<ProbeReport> &reports)
 {
-    const ProbeStatus worst = worstStatus(reports);
-    const auto hasSignInThat = [&reports](ProbeStatus status) {
+    const State worst = worstStatus(reports);
+    const auto hasSignInThat = [&reports](State status) {
         return std::ranges::any_of(reports, [status](const ProbeReport &report) {
             return report.check == CheckId::SignIn && report.status == status;
         });
     };
     // In a list of failover hosts, the sign-in to one of them is enough.
-    const bool isUntested =
-        hasSignInThat(ProbeStatus::Skipped) && !hasSignInThat(ProbeStatus::Passed);
-    return isUntested && worst != ProbeStatus::Failed ? ProbeStatus::Skipped : worst;
+    const bool isUntested = hasSignInThat(State::NotChecked) && !hasSignInThat(State::Passed);
+    return isUntested && worst != State::Error ? State::NotChecked : worst;
 }
 
 TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
@@ -169,7 +151,7 @@ TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
             continue;
         DiagramElementState &element = state.elements[id];
         ProbeReport shownReport = worstTargetReport;
-        if (shownReport.status == ProbeStatus::Passed)
+        if (shownReport.status == State::Passed)
             shownReport.status = testVerdict(target.reports);
         showReportOnDiagramElement(element, shownReport);
         // Skip the test named "hosts". It only looks for free ports on this computer, so it cannot

@@ -9,13 +9,12 @@
 
 namespace das {
 
-/// Returns the worst status of `reports`, in the order Failed, Warned, Passed, Skipped. Returns
-/// Skipped for an empty list.
-ProbeStatus worstStatus(const QList<ProbeReport> &reports);
+/// Returns the highest state of `reports`, or State::NotChecked for an empty list.
+State worstStatus(const QList<ProbeReport> &reports);
 
 /// Returns the result of a whole test. That is its worstStatus(), but a test whose sign-in was
-/// skipped has not passed, and counts as Skipped unless it has failed.
-ProbeStatus testVerdict(const QList<ProbeReport> &reports);
+/// skipped has not passed, and counts as not checked unless it has failed.
+State testVerdict(const QList<ProbeReport> &reports);
 
 /// Adds connection test results to the state of the topology diagram, and returns the new state.
 /// An issue that the diagram already shows is replaced only by a more severe one.

@@ -17,6 +17,9 @@ namespace das {
 
 namespace {
 
+/// A file stores the state of a check as its position in this list.
+const QList kStoredCheckStates{State::Passed, State::Warning, State::Error, State::NotChecked};
+
 QDir testResultFolder()
 {
     return {QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
@@ -71,7 +74,7 @@ void rememberTestResults(const ProbeInput &input, const QList<ProbeReport> &repo
             QJsonObject{{u"check"_s, checkName(report.check)},
                         {u"target"_s, report.target},
                         {u"where"_s, report.where},
-                        {u"status"_s, int(report.status)},
+                        {u"status"_s, int(kStoredCheckStates.indexOf(report.status))},
                         {u"facts"_s, probeFactsToJson(report.facts)}});
     for (const auto &[probe, reportsOfProbe] : reportsByProbe.asKeyValueRange()) {
         const ProbeScope scope = probeScope(probe, input);
@@ -109,8 +112,8 @@ TestResults rememberedTestResults(const ProbeInput &input)
             report.check = *check;
             report.target = value[u"target"_s].toString();
             report.where = value[u"where"_s].toString();
-            report.status = ProbeStatus(std::clamp(
-                value[u"status"_s].toInt(int(ProbeStatus::Skipped)), 0, int(ProbeStatus::Skipped)));
+            report.status =
+                kStoredCheckStates.value(value[u"status"_s].toInt(-1), State::NotChecked);
             report.facts = probeFactsFromJson(value[u"facts"_s].toObject());
         }
     }

@@ -18,7 +18,7 @@ QStringList refusalsOfSubversion(const ProbeInput &input, const CancelCheck &isC
     const Probe probe = svnProbe();
     QStringList refusals;
     const auto keepRefusal = [&](const ProbeReport &report) {
-        if (report.status == ProbeStatus::Failed &&
+        if (report.status == State::Error &&
             QList{CheckId::SignIn, CheckId::Reading, CheckId::Committing}.contains(report.check))
             refusals.append(Text::tr("%1: %2").arg(probe.title, report.summary));
     };

@@ -26,7 +26,7 @@ NodeDiagnosis nodeWithState(ServerState state, std::optional<Severity> severity 
 
 /// Returns the status marks (such as passed or error) that the cluster diagram shows on its three
 /// arrows: to the receivers, to the event store and to the index.
-QList<StatusMark> diagramArrowStatuses(const QList<TestEventStep> &eventSteps)
+QList<State> diagramArrowStatuses(const QList<TestEventStep> &eventSteps)
 {
     const TopologyState state = topologyStateForDiagnosis(twoNodePlan(), {}, eventSteps);
     return {state.element(kPublisherToReceiverArrowId).mark,
@@ -49,17 +49,16 @@ private slots:
     {
         using enum ServerState;
         QTest::addColumn<NodeDiagnosis>("node");
-        QTest::addColumn<StatusMark>("mark");
-        QTest::newRow("unknown") << nodeWithState(Unknown) << StatusMark::Unknown;
-        QTest::newRow("unreachable") << nodeWithState(Unreachable) << StatusMark::Error;
-        QTest::newRow("stopped") << nodeWithState(Stopped) << StatusMark::Error;
-        QTest::newRow("starting") << nodeWithState(Starting) << StatusMark::Busy;
+        QTest::addColumn<State>("mark");
+        QTest::newRow("unknown") << nodeWithState(Unknown) << State::NotChecked;
+        QTest::newRow("unreachable") << nodeWithState(Unreachable) << State::Error;
+        QTest::newRow("stopped") << nodeWithState(Stopped) << State::Error;
+        QTest::newRow("starting") << nodeWithState(Starting) << State::Running;
         QTest::newRow("start has failed")
-            << nodeWithState(Starting, Severity::Error) << StatusMark::Error;
-        QTest::newRow("error") << nodeWithState(Running, Severity::Error) << StatusMark::Error;
-        QTest::newRow("warning") << nodeWithState(Running, Severity::Warning)
-                                 << StatusMark::Warning;
-        QTest::newRow("hint") << nodeWithState(Running, Severity::Hint) << StatusMark::Passed;
+            << nodeWithState(Starting, Severity::Error) << State::Error;
+        QTest::newRow("error") << nodeWithState(Running, Severity::Error) << State::Error;
+        QTest::newRow("warning") << nodeWithState(Running, Severity::Warning) << State::Warning;
+        QTest::newRow("hint") << nodeWithState(Running, Severity::Hint) << State::Passed;
     }
     void only_a_running_node_without_issues_passes()
     {
@@ -70,10 +69,10 @@ private slots:
 
     void marks_are_unknown_without_a_diagnosis()
     {
-        QCOMPARE(clusterStatusMark({}), StatusMark::Unknown);
+        QCOMPARE(clusterStatusMark({}), State::NotChecked);
         const TopologyState state = topologyStateForDiagnosis(twoNodePlan(), {}, {});
-        QCOMPARE(state.element(u"node:node2"_s).mark, StatusMark::Unknown);
-        QCOMPARE(state.element(kDatabaseCardId).mark, StatusMark::None);
+        QCOMPARE(state.element(u"node:node2"_s).mark, State::NotChecked);
+        QCOMPARE(state.element(kDatabaseCardId).mark, State::None);
     }
 
     void only_a_running_node_is_shown_as_active_or_standby()
@@ -89,16 +88,15 @@ private slots:
     {
         using enum TestEventStepKind;
         using enum TestEventStepOutcome;
-        QCOMPARE(diagramArrowStatuses({eventStep(SignIn, Passed)}),
-                 QList<StatusMark>(3, StatusMark::None));
+        QCOMPARE(diagramArrowStatuses({eventStep(SignIn, Passed)}), QList<State>(3, State::None));
         QCOMPARE(diagramArrowStatuses({eventStep(SignIn, Failed)}),
-                 (QList{StatusMark::Error, StatusMark::None, StatusMark::None}));
+                 (QList{State::Error, State::None, State::None}));
         QCOMPARE(diagramArrowStatuses({eventStep(Send, Passed), eventStep(Store, Passed),
                                        eventStep(Index, Running)}),
-                 (QList{StatusMark::Passed, StatusMark::Passed, StatusMark::Busy}));
+                 (QList{State::Passed, State::Passed, State::Running}));
         QCOMPARE(diagramArrowStatuses({eventStep(Send, Passed), eventStep(Store, Passed),
                                        eventStep(Store, NotReadBack)}),
-                 (QList{StatusMark::Passed, StatusMark::Unknown, StatusMark::None}));
+                 (QList{State::Passed, State::NotChecked, State::None}));
     }
 
     void deployed_node_passes_only_when_it_has_joined()
@@ -107,13 +105,13 @@ private slots:
             node.node = u"node1"_s;
             return topologyStateForProgress(twoNodePlan(), {node}).element(u"node:node1"_s).mark;
         };
-        QCOMPARE(statusMarkForProgress({.step = DeploymentStep::Started}), StatusMark::Unknown);
+        QCOMPARE(statusMarkForProgress({.step = DeploymentStep::Started}), State::NotChecked);
         QCOMPARE(statusMarkForProgress({.step = DeploymentStep::Started, .activity = u"joins"_s}),
-                 StatusMark::Busy);
-        QCOMPARE(statusMarkForProgress({.step = DeploymentStep::Joined}), StatusMark::Passed);
+                 State::Running);
+        QCOMPARE(statusMarkForProgress({.step = DeploymentStep::Joined}), State::Passed);
         QCOMPARE(statusMarkForProgress({.step = DeploymentStep::Joined, .hasFailed = true}),
-                 StatusMark::Error);
-        QCOMPARE(statusMarkForProgress({.step = DeploymentStep::Restored}), StatusMark::Unknown);
+                 State::Error);
+        QCOMPARE(statusMarkForProgress({.step = DeploymentStep::Restored}), State::NotChecked);
     }
 };
 

@@ -215,7 +215,7 @@ private slots:
         page.driver.click(u"checkClusterButton"_s);
         QVERIFY(page.waitForNodeState(u"node1"_s, u"Not started"_s));
         QCOMPARE(page.headline(), u"The cluster was not started yet"_s);
-        QCOMPARE(page.status().state, StepState::NotVisited);
+        QCOMPARE(page.status().state, State::NotChecked);
         QVERIFY(page.view->isVisible() && !page.driver.find(u"clusterAddresses"_s)->isVisible());
         page.driver.saveScreenshot(u"cluster-not-started"_s);
         QVERIFY(nodes.wasContactedSinceLastCall());
@@ -493,7 +493,7 @@ private:
         QCOMPARE(page.label(u"receiver1"_s), u"receiver1, Running, Active"_s);
         QCOMPARE(page.label(u"receiver2"_s), u"receiver2, Running, Standby"_s);
         QCOMPARE(page.status().summary, runningSummary(m_plan.nodes.size()));
-        QVERIFY(page.status().state == StepState::Complete);
+        QVERIFY(page.status().state == State::Passed);
         QVERIFY(page.driver.find<QLabel>(u"pageSubtitle"_s)->text().contains(u':'));
         QCOMPARE(page.headline(), u"The cluster works"_s);
         QCOMPARE(page.firstIssueTitle(), u"Dashboard"_s);
@@ -503,7 +503,7 @@ private:
             QCOMPARE(page.driver.find<QLabel>(job.name() + u"Verdict"_s)->text(), job.reason);
 
         page.driver.wizard().goToStep(u"nodes"_s);
-        QTRY_VERIFY(page.status().state == StepState::NotVisited);
+        QTRY_VERIFY(page.status().state == State::NotChecked);
         QVERIFY(page.status().summary.startsWith(runningSummary(m_plan.nodes.size()) + u" at "_s));
         page.driver.wizard().goToStep(u"cluster"_s);
         QVERIFY(!page.hasGreenIcon());
@@ -520,7 +520,7 @@ private:
         page.driver.wizard().goToAdjacentIssue(true); // As the key F8 does.
         QCOMPARE(page.view->selectedCard().id, u"node:dashboard"_s);
         QCOMPARE(page.view->selectedCard().fill, ColourRole::ErrorTint);
-        QVERIFY(page.status().state == StepState::Error);
+        QVERIFY(page.status().state == State::Error);
         page.driver.saveScreenshot(u"cluster-node-stopped"_s);
 
         page.driver.click(u"showLogButton"_s);
@@ -588,7 +588,7 @@ private:
         QVERIFY(!page.driver.find(u"clusterDetails"_s)
                      ->accessibleDescription()
                      .contains("Events are not being stored"_L1)); // The verdicts say that.
-        QVERIFY(page.status().state == StepState::Error);
+        QVERIFY(page.status().state == State::Error);
         page.driver.saveScreenshot(u"cluster-hbase-down"_s);
         page.driver.wizard().resize(1024, 700);
         page.view->selectCard(kZooKeeperCardId);
@@ -650,7 +650,7 @@ private:
             QVERIFY(killServer(node.id));
         QTRY_COMPARE_WITH_TIMEOUT(page.status().summary, runningSummary(0), kCheckTimeoutMs);
         QVERIFY(!page.hasGreenIcon());
-        QVERIFY(page.status().state == StepState::Error);
+        QVERIFY(page.status().state == State::Error);
         QVERIFY(!page.driver.find(u"openDashboardButton"_s)->isEnabled());
         page.driver.saveScreenshot(u"cluster-dead"_s);
     }

@@ -104,8 +104,8 @@ private slots:
 
         QCOMPARE(errorAndWarningCountText(countIssues(driver.session().allIssues())), QString());
         for (const QString &step : driver.wizard().stepIds()) {
-            const StepState state = driver.wizard().page(step)->status().state;
-            QVERIFY2(state != StepState::Warning && state != StepState::Error, qPrintable(step));
+            const State state = driver.wizard().page(step)->status().state;
+            QVERIFY2(state != State::Warning && state != State::Error, qPrintable(step));
         }
         QVERIFY(!driver.find(u"rolloutTargetRadio"_s)->isEnabled());
         QCOMPARE(driver.wizard().currentPage()->nextButtonText(), u"&Open folder"_s);

@@ -205,10 +205,10 @@ private:
     void review_names_the_stopped_database_and_asks_once()
     {
         const PlanPage *clusterPage = m_driver->wizard().currentPage();
-        QTRY_COMPARE_WITH_TIMEOUT(clusterPage->status().state, StepState::Error, kTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(clusterPage->status().state, State::Error, kTimeoutMs);
         m_driver->saveScreenshot(u"cluster-database-down"_s);
         reviewHeapSize(u"960m"_s);
-        QCOMPARE(clusterPage->status().state, StepState::Error);
+        QCOMPARE(clusterPage->status().state, State::Error);
         QVERIFY(m_driver->detail().contains(u"The hosts were not checked"_s));
         m_driver->saveScreenshot(u"pending-database-down"_s);
         QVERIFY(m_driver->detail().contains(u"Error: MySQL is down"_s));

@@ -22,7 +22,7 @@ void refuseSubversionPassword(WizardDriver &driver)
     tests.setTaskFactory([](const ProbeInput &) {
         return QList{
             test::fakeConnectionTest(u"svn"_s, u"svn"_s, u"deploymentSync/url"_s,
-                                     {{CheckId::SignIn, ProbeStatus::Failed, u"Access denied"_s}})};
+                                     {{CheckId::SignIn, State::Error, u"Access denied"_s}})};
     });
     tests.start();
     driver.waitForDetail(u"Error: Subversion: Access denied"_s);

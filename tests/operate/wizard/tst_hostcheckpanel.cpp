@@ -90,7 +90,7 @@ private slots:
         QCOMPARE(hostState(0), u"Cannot sign in"_s);
         QCOMPARE(hostState(3), u"Ready"_s);
         QCOMPARE(hostState(5), u"Limit of open files is low"_s);
-        QCOMPARE(m_driver->wizard().currentPage()->status().state, StepState::Error);
+        QCOMPARE(m_driver->wizard().currentPage()->status().state, State::Error);
         QVERIFY(m_driver->isNextEnabled()); // Bundles need no access to the hosts.
         hostRows()[0].actions.first().trigger();
         QVERIFY(m_driver->find(u"sshUserEdit"_s)->hasFocus());
@@ -108,7 +108,7 @@ private slots:
             hosts.setCommandFailure(nodes[index].ip, u"check"_s, {});
         clickAndWaitForHostCheck(u"checkHostsButton"_s);
         m_driver->saveScreenshot(u"nodes-checked"_s);
-        QCOMPARE(m_driver->wizard().currentPage()->status().state, StepState::Warning);
+        QCOMPARE(m_driver->wizard().currentPage()->status().state, State::Warning);
     }
 
     void proposed_jdk_is_used_before_the_plan_is_complete()
@@ -149,7 +149,7 @@ private slots:
         QVERIFY(m_driver->find(u"hostCheckList"_s)->isVisible());
         QCOMPARE(hostRowTitles(), QStringList({u"The hosts were not checked after your change"_s,
                                                u"receiver1: Cannot sign in"_s}));
-        QVERIFY(hostRows().last().state == CheckRow::State::NotChecked);
+        QVERIFY(hostRows().last().state == State::NotChecked);
 
         hosts.setSshError(plan().nodes[0].ip, {});
         QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
@@ -187,7 +187,7 @@ private:
     void clickAndWaitForHostCheck(const QString &buttonName)
     {
         m_driver->click(buttonName);
-        QTRY_VERIFY_WITH_TIMEOUT(hostRows().first().state != CheckRow::State::Running,
+        QTRY_VERIFY_WITH_TIMEOUT(hostRows().first().state != State::Running,
                                  test::kBackgroundWorkTimeoutMs);
     }
 

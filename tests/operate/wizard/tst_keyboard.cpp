@@ -54,7 +54,7 @@ struct AllPagesDriver : test::WizardDriver {
         for (const QString &id : wizard().stepIds()) {
             wizard().goToStep(id);
             const PlanPage *page = wizard().page(id);
-            QVERIFY(QTest::qWaitFor([page] { return page->status().state != StepState::Running; },
+            QVERIFY(QTest::qWaitFor([page] { return page->status().state != State::Running; },
                                     kBackgroundWorkTimeoutMs));
             inspect(id);
             for (QTabBar *tabs : wizard().page(id)->findChildren<QTabBar *>()) {

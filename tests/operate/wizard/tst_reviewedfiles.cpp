@@ -147,7 +147,7 @@ public:
                                 [](ClusterPlan &edited) { edited.connection().host = u"db2"_s; });
     }
 
-    void setDatabaseSignInResult(ProbeStatus status)
+    void setDatabaseSignInResult(State status)
     {
         driver.session().connectionTests().setTaskFactory([status](const ProbeInput &) {
             return QList{test::fakeConnectionTest(kDatabaseProbeName, u"192.0.2.53:3306"_s,
@@ -302,7 +302,7 @@ private slots:
         LocalClusterFixture window;
         window.deployAndVerifyReviewedFiles(u"homes"_s);
         window.collectReviewedFiles();
-        window.setDatabaseSignInResult(ProbeStatus::Failed);
+        window.setDatabaseSignInResult(State::Error);
         const Secrets passwords = window.driver.session().secrets();
         window.driver.click(u"changePasswordButton"_s);
         window.driver.fill(u"newPasswordEdit"_s, u"db-mistyped"_s);
@@ -326,7 +326,7 @@ private slots:
         QCOMPARE(window.driver.wizard().findChild<QWidget *>(u"deployPasswordButton"_s), nullptr);
         window.driver.saveScreenshot(u"review-password-refused"_s);
 
-        window.setDatabaseSignInResult(ProbeStatus::Passed);
+        window.setDatabaseSignInResult(State::Passed);
         window.driver.click(u"changePasswordButton"_s);
         window.driver.fill(u"newPasswordEdit"_s, u"db-new"_s);
         window.driver.click(u"useNewPasswordButton"_s);
@@ -341,11 +341,11 @@ private slots:
     {
         LocalClusterFixture window;
         window.deployAndVerifyReviewedFiles(u"homes"_s);
-        window.setDatabaseSignInResult(ProbeStatus::Passed);
+        window.setDatabaseSignInResult(State::Passed);
         window.driver.session().setSecret(kDatabasePasswordName, u"db-corrected"_s);
         window.collectReviewedFiles();
         window.driver.waitForDetail(u"Warning: The nodes keep another MySQL"_s);
-        QCOMPARE(window.driver.wizard().currentPage()->status().state, StepState::Warning);
+        QCOMPARE(window.driver.wizard().currentPage()->status().state, State::Warning);
         window.driver.saveScreenshot(u"review-other-password"_s);
         window.driver.click(u"bundlesTargetRadio"_s);
         window.driver.waitForDetail(u"another database or Subversion password than the folders"_s);

@@ -35,7 +35,7 @@ namespace {
 
 QList<ProbeTask> passingConnectionTests(const ProbeInput & /*input*/)
 {
-    constexpr auto Passed = ProbeStatus::Passed;
+    constexpr auto Passed = State::Passed;
     return {test::fakeConnectionTest(
                 u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
                 {{CheckId::SignIn, Passed, u"das"_s}, {CheckId::Databases, Passed, {}}}),
@@ -51,7 +51,7 @@ QList<ProbeTask> passingConnectionTests(const ProbeInput & /*input*/)
 }
 
 /// Returns the tests of passingConnectionTests(), of which that of HBase has the result `status`.
-auto connectionTestsWithHBase(ProbeStatus status, const test::ResultSemaphore &permits = {})
+auto connectionTestsWithHBase(State status, const test::ResultSemaphore &permits = {})
 {
     return [status, permits](const ProbeInput &input) {
         QList<ProbeTask> tasks = passingConnectionTests(input);
@@ -305,19 +305,19 @@ private slots:
 
         ConnectionTests &tests = session.connectionTests();
         tests.setTaskFactory(
-            connectionTestsWithHBase(ProbeStatus::Passed, std::make_shared<QSemaphore>()));
+            connectionTestsWithHBase(State::Passed, std::make_shared<QSemaphore>()));
         review.driver.click(u"testAllButton"_s);
         QTRY_COMPARE(tests.counts().runningCount, 1);
         QTRY_COMPARE(review.heading(), u"Testing..."_s);
         review.driver.click(u"testAllButton"_s);
         QTRY_COMPARE(review.heading(), u"Not everything was tested"_s);
 
-        tests.setTaskFactory(connectionTestsWithHBase(ProbeStatus::Warned));
+        tests.setTaskFactory(connectionTestsWithHBase(State::Warning));
         review.driver.click(u"testAllButton"_s);
         QTRY_COMPARE(review.heading(), u"1 warning"_s);
         QTRY_COMPARE(review.rows()[1].title, u"4 other services respond"_s);
 
-        tests.setTaskFactory(connectionTestsWithHBase(ProbeStatus::Failed));
+        tests.setTaskFactory(connectionTestsWithHBase(State::Error));
         review.driver.click(u"testAllButton"_s);
         QTRY_COMPARE(tests.counts().runningCount, 0);
         QTRY_COMPARE(review.heading(), u"1 test failed"_s);
@@ -343,7 +343,7 @@ private slots:
         QCOMPARE(review.heading(), u"2 questions"_s);
         const StepStatus status = review.driver.wizard().currentPage()->status();
         QCOMPARE(status.summary, u"2 questions"_s);
-        QCOMPARE(status.state, StepState::NotVisited);
+        QCOMPARE(status.state, State::NotChecked);
         review.driver.saveScreenshot(u"review-deviations"_s);
         QWidget *row = review.driver.find(u"deviationButton0"_s);
         const QAccessibleInterface *spoken = QAccessible::queryAccessibleInterface(row);
@@ -352,7 +352,7 @@ private slots:
         QVERIFY(spoken->text(QAccessible::Description).contains(u"192.0.2.x"_s));
 
         review.driver.session().connectionTests().setTaskFactory(
-            connectionTestsWithHBase(ProbeStatus::Failed));
+            connectionTestsWithHBase(State::Error));
         review.driver.click(u"testAllButton"_s);
         QTRY_COMPARE(review.driver.wizard().currentPage()->status().summary,
                      u"1 error, 2 questions"_s);

@@ -229,7 +229,7 @@ private slots:
         fixture.deployAndExpectHeadline(u"All 7 nodes are running. There is 1 error."_s);
         QVERIFY2(fixture.detail().contains(u"indexer1: The server runs, but does not listen"_s),
                  qPrintable(fixture.detail()));
-        QCOMPARE(fixture.page()->status().state, StepState::Error);
+        QCOMPARE(fixture.page()->status().state, State::Error);
         fixture.driver.saveScreenshot(u"ssh-not-working"_s);
     }
 

@@ -209,7 +209,7 @@ void TestWindowLeaks::waitUntilPageIsIdle()
 {
     QCoreApplication::processEvents();
     const auto *page = m_user->driver().wizard().page(m_user->driver().step());
-    QTRY_VERIFY_WITH_TIMEOUT(page->status().state != StepState::Running, kBackgroundWorkTimeoutMs);
+    QTRY_VERIFY_WITH_TIMEOUT(page->status().state != State::Running, kBackgroundWorkTimeoutMs);
     QTRY_COMPARE_WITH_TIMEOUT(backgroundThreadPool().activeThreadCount(), 0,
                               kBackgroundWorkTimeoutMs);
     QCoreApplication::processEvents();

@@ -17,23 +17,23 @@ private slots:
     {
         QTest::addColumn<int>("remoteClockLeadMs"); // The lead of the remote clock in milliseconds.
         QTest::addColumn<int>("resolution");
-        QTest::addColumn<ProbeStatus>("status");
+        QTest::addColumn<State>("status");
         QTest::addColumn<int>("difference");
         QTest::addColumn<QString>("words");
-        QTest::newRow("no difference") << 0 << 0 << ProbeStatus::Passed << 0 << u"agree"_s;
-        QTest::newRow("one second ahead") << 1000 << 0 << ProbeStatus::Passed << 1000 << u"agree"_s;
+        QTest::newRow("no difference") << 0 << 0 << State::Passed << 0 << u"agree"_s;
+        QTest::newRow("one second ahead") << 1000 << 0 << State::Passed << 1000 << u"agree"_s;
         QTest::newRow("more than a second ahead")
-            << 1001 << 0 << ProbeStatus::Warned << 1001 << u"1 s ahead"_s;
+            << 1001 << 0 << State::Warning << 1001 << u"1 s ahead"_s;
         QTest::newRow("more than a second behind")
-            << -2500 << 0 << ProbeStatus::Warned << -2500 << u"2.5 s behind"_s;
+            << -2500 << 0 << State::Warning << -2500 << u"2.5 s behind"_s;
         QTest::newRow("resolution of one second excuses a lag")
-            << -1900 << 1000 << ProbeStatus::Passed << -900 << u"agree"_s;
+            << -1900 << 1000 << State::Passed << -900 << u"agree"_s;
         QTest::newRow("resolution of one second does not excuse a lead")
-            << 1500 << 1000 << ProbeStatus::Warned << 1500 << u"1.5 s ahead"_s;
+            << 1500 << 1000 << State::Warning << 1500 << u"1.5 s ahead"_s;
         QTest::newRow("far ahead")
-            << 31'000 << 0 << ProbeStatus::Warned << 31'000 << u"before the first start"_s;
+            << 31'000 << 0 << State::Warning << 31'000 << u"before the first start"_s;
         QTest::newRow("far behind")
-            << -31'000 << 0 << ProbeStatus::Warned << -31'000 << u"before the first start"_s;
+            << -31'000 << 0 << State::Warning << -31'000 << u"before the first start"_s;
     }
     void status_depends_on_the_size_of_the_clock_difference()
     {
@@ -48,7 +48,7 @@ private slots:
         QTEST(result.details.value("differenceMs"_L1).toInt(), "difference");
         const QString text = result.summary + u". "_s + result.hint;
         QVERIFY2(text.contains(words), qPrintable(text));
-        QCOMPARE(result.hint.isEmpty(), result.status == ProbeStatus::Passed);
+        QCOMPARE(result.hint.isEmpty(), result.status == State::Passed);
     }
 
     void http_date_is_parsed_data()

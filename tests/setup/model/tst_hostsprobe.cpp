@@ -69,8 +69,7 @@ private slots:
     {
         const QList<ProbeReport> reports =
             test::runProbeTask(makePortProbeTask(makeNodeWithAddress(u"127.0.0.1"_s, {})));
-        QVERIFY2(reports.first().status == ProbeStatus::Passed,
-                 qPrintable(test::formatReports(reports)));
+        QVERIFY2(reports.first().status == State::Passed, qPrintable(test::formatReports(reports)));
     }
 
     void port_in_use_is_reported_data()
@@ -78,31 +77,30 @@ private slots:
         QTest::addColumn<QString>("address");
         QTest::addColumn<int>("port");
         QTest::addColumn<int>("offset");
-        QTest::addColumn<ProbeStatus>("status");
+        QTest::addColumn<State>("status");
         QTest::addColumn<QString>("words");
-        QTest::newRow("listener on all addresses")
-            << u"0.0.0.0"_s << 9443 << 0 << ProbeStatus::Failed
-            << u"9443 (Web console and services (HTTPS))"_s;
+        QTest::newRow("listener on all addresses") << u"0.0.0.0"_s << 9443 << 0 << State::Error
+                                                   << u"9443 (Web console and services (HTTPS))"_s;
         QTest::newRow("listener on one address")
-            << u"127.0.0.1"_s << 9443 << 0 << ProbeStatus::Failed << u"9443 (Web console"_s;
-        QTest::newRow("IPv6") << u"::"_s << 9443 << 0 << ProbeStatus::Failed << u"9443 ("_s;
+            << u"127.0.0.1"_s << 9443 << 0 << State::Error << u"9443 (Web console"_s;
+        QTest::newRow("IPv6") << u"::"_s << 9443 << 0 << State::Error << u"9443 ("_s;
         QTest::newRow("with the offset")
-            << u"0.0.0.0"_s << 9445 << 2 << ProbeStatus::Failed << u"9445 ("_s;
+            << u"0.0.0.0"_s << 9445 << 2 << State::Error << u"9445 ("_s;
         QTest::newRow("without the offset")
-            << u"0.0.0.0"_s << 9443 << 2 << ProbeStatus::Passed << u"are free"_s;
-        QTest::newRow("cluster port") << u"127.0.0.1"_s << 4000 << 0 << ProbeStatus::Failed
+            << u"0.0.0.0"_s << 9443 << 2 << State::Passed << u"are free"_s;
+        QTest::newRow("cluster port") << u"127.0.0.1"_s << 4000 << 0 << State::Error
                                       << u"4000 (Cluster membership (Hazelcast))"_s;
         QTest::newRow("cluster port at another address")
-            << u"127.0.0.2"_s << 4000 << 0 << ProbeStatus::Passed << u"are free"_s;
+            << u"127.0.0.2"_s << 4000 << 0 << State::Passed << u"are free"_s;
         QTest::newRow("port of a feature that is not used")
-            << u"0.0.0.0"_s << 8000 << 0 << ProbeStatus::Warned << u"8000 (Embedded Kerberos"_s;
+            << u"0.0.0.0"_s << 8000 << 0 << State::Warning << u"8000 (Embedded Kerberos"_s;
     }
     void port_in_use_is_reported()
     {
         QFETCH(const QString, address);
         QFETCH(const int, port);
         QFETCH(const int, offset);
-        QFETCH(const ProbeStatus, status);
+        QFETCH(const State, status);
         QFETCH(const QString, words);
         QTcpServer server;
         QVERIFY(server.listen(QHostAddress(address), quint16(port)));
@@ -142,17 +140,17 @@ private slots:
         node.home = home.path();
         std::optional<test::StandInServer> nodeServer(home.path());
         QList<ProbeReport> reports = test::runProbeTask(makePortProbeTask(node));
-        QVERIFY2(reports.first().status == ProbeStatus::Warned,
+        QVERIFY2(reports.first().status == State::Warning,
                  qPrintable(test::formatReports(reports)));
         QVERIFY2(reports.first().summary.contains(u"node1 is already running"_s),
                  qPrintable(test::formatReports(reports)));
         nodeServer.reset(); // The stopped server leaves its PID file behind.
         reports = test::runProbeTask(makePortProbeTask(node));
-        QCOMPARE(reports.first().status, ProbeStatus::Failed);
+        QCOMPARE(reports.first().status, State::Error);
         const test::StandInServer executor(home.path(), -1, {},
                                            test::StandInServer::kExecutorClass);
         reports = test::runProbeTask(makePortProbeTask(node));
-        QCOMPARE(reports.first().status, ProbeStatus::Failed);
+        QCOMPARE(reports.first().status, State::Error);
     }
 
     void ports_are_tested_only_for_nodes_on_this_computer()

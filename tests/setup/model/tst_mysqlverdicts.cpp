@@ -14,9 +14,9 @@ namespace {
 
 using Variables = QMap<QString, QString>;
 
-const auto kPassed = ProbeStatus::Passed;
-const auto kWarned = ProbeStatus::Warned;
-const auto kFailed = ProbeStatus::Failed;
+const auto kPassed = State::Passed;
+const auto kWarned = State::Warning;
+const auto kFailed = State::Error;
 
 ProbeInput makeProbeInput(const QString &product, EventStoreKind kind = EventStoreKind::HBase)
 {
@@ -67,7 +67,7 @@ private slots:
         QTest::addColumn<QString>("product");
         QTest::addColumn<Variables>("variables");
         QTest::addColumn<QString>("characterSet");
-        QTest::addColumn<ProbeStatus>("status");
+        QTest::addColumn<State>("status");
         QTest::addColumn<QString>("words");
         const QString das300Id = u"wso2das-3.0.0"_s;
         const QString das310Id = u"wso2das-3.1.0"_s;
@@ -150,7 +150,7 @@ private slots:
     void das_3_0_0_fails_with_a_utf8mb4_event_store_data()
     {
         QTest::addColumn<QString>("characterSet");
-        QTest::addColumn<ProbeStatus>("status");
+        QTest::addColumn<State>("status");
         QTest::newRow("utf8") << u"utf8"_s << kPassed;
         QTest::newRow("utf8mb4") << u"utf8mb4"_s << kFailed;
     }
@@ -170,7 +170,7 @@ private slots:
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<Variables>("variables");
-        QTest::addColumn<ProbeStatus>("status");
+        QTest::addColumn<State>("status");
         QTest::addColumn<QString>("words");
         QTest::addColumn<QString>("hint");
         const QString das300Id = u"wso2das-3.0.0"_s;
@@ -273,7 +273,7 @@ private slots:
         QTest::addColumn<QString>("product");
         QTest::addColumn<EventStoreKind>("kind");
         QTest::addColumn<int>("allowed");
-        QTest::addColumn<ProbeStatus>("status");
+        QTest::addColumn<State>("status");
         QTest::addColumn<int>("needed");
         QTest::addColumn<int>("advised");
         const QString das300Id = u"wso2das-3.0.0"_s;
@@ -317,16 +317,16 @@ private slots:
         QTest::addColumn<QString>("version");
         QTest::addColumn<QString>("options");
         QTest::addColumn<QString>("timeZone");
-        QTest::addColumn<ProbeStatus>("status");
+        QTest::addColumn<State>("status");
         QTest::addColumn<QString>("words");
         const auto addRow = [](const char *name, const QString &greeting, const QString &version,
-                               const QString &options, const QString &timeZone, ProbeStatus status,
+                               const QString &options, const QString &timeZone, State status,
                                const QString &words) {
             QTest::newRow(name) << greeting << version << options << timeZone << status << words;
         };
         const QString usual = u"useSSL=false&allowPublicKeyRetrieval=true"_s;
         const QString notRun = u"was not run"_s;
-        constexpr ProbeStatus kSkipped = ProbeStatus::Skipped;
+        constexpr State kSkipped = State::NotChecked;
         addRow("usual", u"8.0.36"_s, u"5.1.49"_s, usual, u"CET"_s, kSkipped, notRun);
         addRow("old driver, MySQL 5.7", u"5.7.44"_s, u"5.1.38"_s, usual, u"CET"_s, kSkipped,
                notRun);

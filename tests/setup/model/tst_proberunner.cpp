@@ -25,11 +25,10 @@ ProbeTask makeProbeTask(int port)
                 ProbeSocket socket(run, u"127.0.0.1"_s, port);
                 const bool hasServerResponded =
                     socket.connectToHost() && socket.read(1).size() == 1;
-                run.report(CheckId::Server,
-                           hasServerResponded ? ProbeStatus::Passed : ProbeStatus::Failed,
+                run.report(CheckId::Server, hasServerResponded ? State::Passed : State::Error,
                            socket.fault(u"test"_s).summary, socket.fault({}).hint);
                 if (hasServerResponded)
-                    run.report(CheckId::SignIn, ProbeStatus::Passed, u"yes"_s);
+                    run.report(CheckId::SignIn, State::Passed, u"yes"_s);
             }};
 }
 
@@ -54,7 +53,7 @@ private slots:
         for (QFuture<ProbeReport> &future : quickTasks) {
             future.waitForFinished();
             QCOMPARE(future.resultCount(), 2);
-            QCOMPARE(future.resultAt(0).status, ProbeStatus::Passed);
+            QCOMPARE(future.resultAt(0).status, State::Passed);
         }
         for (const QFuture<ProbeReport> &future : hangingTasks)
             QVERIFY(!future.isFinished());
@@ -67,8 +66,8 @@ private slots:
         QFuture<ProbeReport> future = runner.start(makeProbeTask(refusingServer.port()));
         future.waitForFinished();
         QCOMPARE(future.resultCount(), 2);
-        QCOMPARE(future.resultAt(0).status, ProbeStatus::Failed);
-        QCOMPARE(future.resultAt(1).status, ProbeStatus::Skipped);
+        QCOMPARE(future.resultAt(0).status, State::Error);
+        QCOMPARE(future.resultAt(1).status, State::NotChecked);
         QCOMPARE(future.resultAt(1).check, CheckId::SignIn);
     }
 

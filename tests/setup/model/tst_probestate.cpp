@@ -19,7 +19,7 @@ ClusterPlan sevenNodePlan()
 }
 
 ProbeReport makeReport(const QString &probe, const QString &target, const QString &where,
-                       ProbeStatus status, const ProbeFacts &facts = {})
+                       State status, const ProbeFacts &facts = {})
 {
     ProbeReport report;
     report.probe = probe;
@@ -31,14 +31,14 @@ ProbeReport makeReport(const QString &probe, const QString &target, const QStrin
     return report;
 }
 
-ProbeReport mySqlReport(ProbeStatus status, const ProbeFacts &facts = {})
+ProbeReport mySqlReport(State status, const ProbeFacts &facts = {})
 {
     return makeReport(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s, status,
                       facts);
 }
 
 /// Returns one report per ZooKeeper quorum member, with the given statuses.
-QList<ProbeReport> quorumReports(const QList<ProbeStatus> &statuses)
+QList<ProbeReport> quorumReports(const QList<State> &statuses)
 {
     const QStringList members = sevenNodePlan().eventStore.zookeeperQuorum;
     QList<ProbeReport> reports;
@@ -54,10 +54,10 @@ TopologyState topologyWithReports(const QList<ProbeReport> &reports,
     return applyProbeReports(topologyState(sevenNodePlan(), issues), sevenNodePlan(), reports);
 }
 
-constexpr auto Passed = ProbeStatus::Passed;
-constexpr auto Warned = ProbeStatus::Warned;
-constexpr auto Failed = ProbeStatus::Failed;
-constexpr auto Skipped = ProbeStatus::Skipped;
+constexpr auto Passed = State::Passed;
+constexpr auto Warning = State::Warning;
+constexpr auto Error = State::Error;
+constexpr auto NotChecked = State::NotChecked;
 
 } // namespace
 
@@ -80,23 +80,23 @@ private slots:
     void test_results_set_the_status_of_the_service_in_the_diagram_data()
     {
         QTest::addColumn<QList<ProbeReport>>("reports");
-        QTest::addColumn<StatusMark>("mark");
+        QTest::addColumn<State>("mark");
         QTest::addColumn<bool>("reachable");
-        QTest::newRow("none: not tested") << QList<ProbeReport>() << StatusMark::Unknown << true;
-        QTest::newRow("passed") << QList{mySqlReport(Passed), mySqlReport(Passed)}
-                                << StatusMark::Passed << true;
+        QTest::newRow("none: not tested") << QList<ProbeReport>() << State::NotChecked << true;
+        QTest::newRow("passed") << QList{mySqlReport(Passed), mySqlReport(Passed)} << State::Passed
+                                << true;
         QTest::newRow("the worst counts")
-            << QList{mySqlReport(Passed), mySqlReport(Failed), mySqlReport(Warned)}
-            << StatusMark::Error << true;
+            << QList{mySqlReport(Passed), mySqlReport(Error), mySqlReport(Warning)} << State::Error
+            << true;
         QTest::newRow("a warning")
-            << QList{mySqlReport(Passed), mySqlReport(Warned)} << StatusMark::Warning << true;
+            << QList{mySqlReport(Passed), mySqlReport(Warning)} << State::Warning << true;
         QTest::newRow("no answer at all: cannot be reached")
-            << QList{mySqlReport(Failed), mySqlReport(Skipped)} << StatusMark::Error << false;
+            << QList{mySqlReport(Error), mySqlReport(NotChecked)} << State::Error << false;
         QTest::newRow("all checks skipped: not tested")
-            << QList{mySqlReport(Skipped)} << StatusMark::Unknown << true;
+            << QList{mySqlReport(NotChecked)} << State::NotChecked << true;
         QTest::newRow("only the name resolves: not tested")
             << QList{makeReport(u"hosts"_s, u"192.0.2.53"_s, u"connections/main/host"_s, Passed)}
-            << StatusMark::Unknown << true;
+            << State::NotChecked << true;
     }
     void test_results_set_the_status_of_the_service_in_the_diagram()
     {
@@ -110,14 +110,14 @@ private slots:
     {
         const TopologyState state = topologyWithReports(
             {makeReport(u"hbase"_s, u"m:60000"_s, u"eventStore/hbaseMaster"_s, Passed),
-             makeReport(u"hdfs"_s, u"m:9000"_s, u"eventStore/hdfs"_s, Warned),
-             makeReport(u"svn"_s, u"http://svn"_s, u"deploymentSync/url"_s, Failed),
-             makeReport(u"hosts"_s, u"receiver2"_s, u"nodes/1/ip"_s, Warned)});
-        QVERIFY(state.element(kHBaseCardId).mark == StatusMark::Passed);
-        QVERIFY(state.element(kHdfsCardId).mark == StatusMark::Warning);
-        QVERIFY(state.element(kSubversionCardId).mark == StatusMark::Error);
-        QVERIFY(state.element(u"node:receiver2"_s).mark == StatusMark::Warning);
-        QVERIFY(state.element(u"node:receiver1"_s).mark == StatusMark::None);
+             makeReport(u"hdfs"_s, u"m:9000"_s, u"eventStore/hdfs"_s, Warning),
+             makeReport(u"svn"_s, u"http://svn"_s, u"deploymentSync/url"_s, Error),
+             makeReport(u"hosts"_s, u"receiver2"_s, u"nodes/1/ip"_s, Warning)});
+        QVERIFY(state.element(kHBaseCardId).mark == State::Passed);
+        QVERIFY(state.element(kHdfsCardId).mark == State::Warning);
+        QVERIFY(state.element(kSubversionCardId).mark == State::Error);
+        QVERIFY(state.element(u"node:receiver2"_s).mark == State::Warning);
+        QVERIFY(state.element(u"node:receiver1"_s).mark == State::None);
     }
 
     void reported_server_version_is_stored_for_the_diagram()
@@ -130,31 +130,30 @@ private slots:
     void each_zookeeper_server_has_its_own_status()
     {
         const QStringList members = sevenNodePlan().eventStore.zookeeperQuorum;
-        const TopologyState state = topologyWithReports(quorumReports({Passed, Passed, Failed}));
-        QVERIFY(state.element(zooKeeperServerKey(members[0])).mark == StatusMark::Passed);
-        QVERIFY(state.element(zooKeeperServerKey(members[2])).mark == StatusMark::Error);
+        const TopologyState state = topologyWithReports(quorumReports({Passed, Passed, Error}));
+        QVERIFY(state.element(zooKeeperServerKey(members[0])).mark == State::Passed);
+        QVERIFY(state.element(zooKeeperServerKey(members[2])).mark == State::Error);
     }
 
     void zookeeper_quorum_state_sets_the_status_of_its_card_data()
     {
-        QTest::addColumn<QList<ProbeStatus>>("members");
-        QTest::addColumn<StatusMark>("mark");
+        QTest::addColumn<QList<State>>("members");
+        QTest::addColumn<State>("mark");
         QTest::addColumn<bool>("reachable");
-        QTest::newRow("all respond") << QList{Passed, Passed, Passed} << StatusMark::Passed << true;
+        QTest::newRow("all respond") << QList{Passed, Passed, Passed} << State::Passed << true;
         QTest::newRow("one was not tested")
-            << QList{Passed, Passed, Skipped} << StatusMark::Unknown << true;
+            << QList{Passed, Passed, NotChecked} << State::NotChecked << true;
         QTest::newRow("two of three respond")
-            << QList{Passed, Passed, Failed} << StatusMark::Error << true;
+            << QList{Passed, Passed, Error} << State::Error << true;
         QTest::newRow("one of three responds")
-            << QList{Passed, Failed, Failed} << StatusMark::Error << true;
-        QTest::newRow("none responds")
-            << QList{Failed, Failed, Failed} << StatusMark::Error << false;
+            << QList{Passed, Error, Error} << State::Error << true;
+        QTest::newRow("none responds") << QList{Error, Error, Error} << State::Error << false;
     }
     void zookeeper_quorum_state_sets_the_status_of_its_card()
     {
-        QFETCH(const QList<ProbeStatus>, members);
+        QFETCH(const QList<State>, members);
         const TopologyState state = topologyWithReports(quorumReports(members));
-        QCOMPARE(state.element(kHBaseCardId).mark, StatusMark::Unknown);
+        QCOMPARE(state.element(kHBaseCardId).mark, State::NotChecked);
         const DiagramElementState box = state.element(kZooKeeperCardId);
         QTEST(box.mark, "mark");
         QTEST(box.reachable, "reachable");
@@ -165,13 +164,13 @@ private slots:
         Issue issue;
         issue.where = u"connections/main/driverClass"_s;
         issue.message = u"The class is wrong"_s;
-        QCOMPARE(topologyWithReports({mySqlReport(Failed)}, {issue}).element(kDatabaseCardId).issue,
+        QCOMPARE(topologyWithReports({mySqlReport(Error)}, {issue}).element(kDatabaseCardId).issue,
                  issue.message);
         issue.severity = Severity::Warning;
-        QCOMPARE(topologyWithReports({mySqlReport(Failed)}, {issue}).element(kDatabaseCardId).issue,
+        QCOMPARE(topologyWithReports({mySqlReport(Error)}, {issue}).element(kDatabaseCardId).issue,
                  u"databases failed"_s);
         QVERIFY(topologyWithReports({mySqlReport(Passed)}, {issue}).element(kDatabaseCardId).mark ==
-                StatusMark::Warning);
+                State::Warning);
     }
 
     void connection_test_scope_ignores_unrelated_plan_changes_data()

@@ -19,7 +19,7 @@ namespace {
 
 using Observation = ReadinessRow::Observation;
 
-ProbeReport databaseReport(CheckId check, ProbeStatus status, const ProbeFacts &facts = {})
+ProbeReport databaseReport(CheckId check, State status, const ProbeFacts &facts = {})
 {
     ProbeReport report;
     report.probe = kDatabaseProbeName;
@@ -50,9 +50,8 @@ class TestReadiness : public QObject {
     const ProbeInput m_input{samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s),
                              profileById(u"wso2das-3.0.0"_s),
                              {{kDatabasePasswordName, u"db-secret"_s}}};
-    const QList<ProbeReport> m_passedReports{
-        databaseReport(CheckId::SignIn, ProbeStatus::Passed),
-        databaseReport(CheckId::Databases, ProbeStatus::Passed)};
+    const QList<ProbeReport> m_passedReports{databaseReport(CheckId::SignIn, State::Passed),
+                                             databaseReport(CheckId::Databases, State::Passed)};
 
     Readiness assess(const QList<ProbeReport> &reports) const
     {
@@ -73,20 +72,20 @@ private slots:
 
     void database_row_states_what_the_test_has_found()
     {
-        using enum ProbeStatus;
+        using enum State;
         const auto observationOf = [this](const QList<ProbeReport> &reports) {
             return assess(reports).rows.first().observation;
         };
         const ProbeReport signIn = databaseReport(CheckId::SignIn, Passed);
         QCOMPARE(observationOf(m_passedReports), Observation::Ready);
-        QCOMPARE(observationOf({databaseReport(CheckId::Server, Failed)}), Observation::TestFailed);
-        QCOMPARE(observationOf({databaseReport(CheckId::SignIn, Failed)}),
+        QCOMPARE(observationOf({databaseReport(CheckId::Server, Error)}), Observation::TestFailed);
+        QCOMPARE(observationOf({databaseReport(CheckId::SignIn, Error)}),
                  Observation::SignInRefused);
         QCOMPARE(observationOf({databaseReport(CheckId::Server, Passed),
-                                databaseReport(CheckId::SignIn, Skipped),
-                                databaseReport(CheckId::Databases, Skipped)}),
+                                databaseReport(CheckId::SignIn, NotChecked),
+                                databaseReport(CheckId::Databases, NotChecked)}),
                  Observation::NotChecked);
-        QCOMPARE(observationOf({signIn, databaseReport(CheckId::Databases, Skipped),
+        QCOMPARE(observationOf({signIn, databaseReport(CheckId::Databases, NotChecked),
                                 databaseReport(CheckId::Driver, Passed)}),
                  Observation::DatabasesNotChecked);
 
@@ -96,25 +95,25 @@ private slots:
                                                    {u"metrics"_s, 5},
                                                    {u"analytics_processed_data_store"_s, 0}}}};
         const ReadinessRow row =
-            assess({signIn, databaseReport(CheckId::Databases, Warned, facts)}).rows.first();
+            assess({signIn, databaseReport(CheckId::Databases, Warning, facts)}).rows.first();
         QCOMPARE(row.description(), u"These databases are missing, or have no tables: userdb, "
                                     "regdb. Time of the test: 1970-01-01 00:00 UTC."_s);
-        QCOMPARE(row.state(), ReadinessRow::State::Failing);
-        QCOMPARE(observationOf({signIn, databaseReport(CheckId::Databases, Warned, facts),
-                                databaseReport(CheckId::Driver, Failed)}),
+        QCOMPARE(row.state(), State::Error);
+        QCOMPARE(observationOf({signIn, databaseReport(CheckId::Databases, Warning, facts),
+                                databaseReport(CheckId::Driver, Error)}),
                  Observation::TestFailed);
     }
 
     void database_row_names_a_low_connection_limit()
     {
-        const ProbeReport limit = databaseReport(CheckId::Connections, ProbeStatus::Warned,
+        const ProbeReport limit = databaseReport(CheckId::Connections, State::Warning,
                                                  {.connections = ConnectionCounts{.advised = 600}});
         const ReadinessRow row = assess(m_passedReports + QList{limit}).rows.first();
         QCOMPARE(row.observation, Observation::ReadyWithWarnings);
         QVERIFY(row.description().contains("set max_connections to 600."_L1));
 
         const ProbeReport missing =
-            databaseReport(CheckId::Databases, ProbeStatus::Warned,
+            databaseReport(CheckId::Databases, State::Warning,
                            {.databases = DatabaseInventory{.missing = {u"regdb"_s}}});
         const QString both =
             assess({m_passedReports.first(), missing, limit}).rows.first().description();
@@ -171,20 +170,20 @@ private slots:
     {
         PackInspectionResults packs{PackInspectionResult(), {}};
         packs.source->driverPaths.append(u"lib/mysql-connector-java-5.1.34.jar"_s);
-        const auto rowAfterTestOf = [&](const QString &jar, ProbeStatus status) {
+        const auto rowAfterTestOf = [&](const QString &jar, State status) {
             const ProbeReport driver =
                 databaseReport(CheckId::Driver, status,
                                {.judgedDrivers = QStringList{jar},
                                 .judgedDriverClass = m_input.plan.connection().driverClass,
-                                .wasDriverRun = status == ProbeStatus::Passed});
+                                .wasDriverRun = status == State::Passed});
             const TestResult result{m_passedReports + QList{driver}, {}};
             return assessReadiness(m_input, packs, {{kDatabaseProbeName, result}})
                 .rows.constFirst();
         };
         const QString loaded = u"mysql-connector-java-5.1.34.jar"_s;
-        QCOMPARE(rowAfterTestOf(loaded, ProbeStatus::Passed).stateKeyword(), u"ok"_s);
-        QCOMPARE(rowAfterTestOf(loaded, ProbeStatus::Failed).stateKeyword(), u"failing"_s);
-        for (const ProbeStatus status : {ProbeStatus::Passed, ProbeStatus::Failed}) {
+        QCOMPARE(rowAfterTestOf(loaded, State::Passed).stateKeyword(), u"ok"_s);
+        QCOMPARE(rowAfterTestOf(loaded, State::Error).stateKeyword(), u"failing"_s);
+        for (const State status : {State::Passed, State::Error}) {
             const ReadinessRow row = rowAfterTestOf(u"mysql-connector-java-5.1.49.jar"_s, status);
             QCOMPARE(row.stateKeyword(), u"warning"_s);
             QCOMPARE(row.description(), u"The password is right, and the databases exist. The "
@@ -196,7 +195,7 @@ private slots:
     {
         ProbeInput input = m_input;
         input.plan.connection().driverJar.clear();
-        rememberTestResults(input, {databaseReport(CheckId::SignIn, ProbeStatus::Failed, {})});
+        rememberTestResults(input, {databaseReport(CheckId::SignIn, State::Error, {})});
         addJarToPlan(input.plan, u"/jars/mysql-connector-j-8.0.33.jar"_s);
         QCOMPARE(assessReadiness(input, {}, rememberedTestResults(input)).rows.first().observation,
                  Observation::SignInRefused);
@@ -204,12 +203,11 @@ private slots:
 
     void service_whose_sign_in_was_skipped_is_not_tested()
     {
-        for (const ProbeStatus status : {ProbeStatus::Passed, ProbeStatus::Warned}) {
+        for (const State status : {State::Passed, State::Warning}) {
             TestResults results;
             for (const QString &probe : QStringList{kDatabaseProbeName, kSvnProbeName}) {
-                results[probe].reports = {
-                    databaseReport(CheckId::Server, status, {}),
-                    databaseReport(CheckId::SignIn, ProbeStatus::Skipped, {})};
+                results[probe].reports = {databaseReport(CheckId::Server, status, {}),
+                                          databaseReport(CheckId::SignIn, State::NotChecked, {})};
                 for (ProbeReport &report : results[probe].reports)
                     report.probe = probe;
             }
@@ -222,7 +220,7 @@ private slots:
                          }),
                      2);
             for (const DiagramElementState &element : readiness.drawing.elements)
-                QVERIFY(element.mark != StatusMark::Passed);
+                QVERIFY(element.mark != State::Passed);
         }
     }
 
@@ -254,7 +252,7 @@ private slots:
         readiness.distrustPasswords({kSvnPasswordName});
         QVERIFY(readiness.isReady(ReadinessRow::Subject::Databases));
         readiness.distrustPasswords({kDatabasePasswordName});
-        QCOMPARE(readiness.rows.first().state(), ReadinessRow::State::NotChecked);
+        QCOMPARE(readiness.rows.first().state(), State::NotChecked);
     }
 
     void result_is_remembered_only_for_the_tested_values()

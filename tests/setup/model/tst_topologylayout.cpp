@@ -331,10 +331,10 @@ private slots:
         const ClusterPlan plan = test::ordinaryPlan(12);
         TopologyState state;
         for (const QString &id : nodeBoxIds(plan))
-            state.elements[id] = {StatusMark::Passed, u"Running"_s};
+            state.elements[id] = {State::Passed, u"Running"_s};
         state.elements[u"node:analyzer1"_s] =
-            state.elements[u"node:analyzer2"_s] = {StatusMark::Error, u"Stopped"_s};
-        state.elements[u"node:indexer4"_s] = {StatusMark::Busy, u"Starting"_s};
+            state.elements[u"node:analyzer2"_s] = {State::Error, u"Stopped"_s};
+        state.elements[u"node:indexer4"_s] = {State::Running, u"Starting"_s};
         QCOMPARE(nodeCardTexts(layoutTopology(plan, nullptr, state)).sliced(2, 5),
                  (QStringList{u"analyzer1, Stopped at 10.0.2.103"_s,
                               u"analyzer2, Stopped at 10.0.2.104"_s,
@@ -382,7 +382,7 @@ private slots:
     {
         TopologyState state;
         state.elements[u"node:receiver1"_s] = {
-            .mark = StatusMark::Passed, .status = u"Running"_s, .failoverStates = {u"Active"_s}};
+            .mark = State::Passed, .status = u"Running"_s, .failoverStates = {u"Active"_s}};
         state.elements[kDatabaseCardId] = {.product = u"MariaDB"_s, .version = u"10.11.19"_s};
         const TopologyDiagram diagram =
             layoutTopology(sevenNodePlan(), profileById(sevenNodePlan().product), state);
@@ -400,12 +400,12 @@ private slots:
     {
         TopologyState running;
         for (const QString &id : nodeBoxIds(sevenNodePlan()))
-            running.elements[id] = {StatusMark::Passed, u"Running"_s};
+            running.elements[id] = {State::Passed, u"Running"_s};
         TopologyState state = running;
-        state.elements[u"node:indexer1"_s] = {.mark = StatusMark::Error,
+        state.elements[u"node:indexer1"_s] = {.mark = State::Error,
                                               .status = u"Running, 2 errors"_s};
         for (const QLatin1StringView id : {kZooKeeperCardId, kHBaseCardId, kDatabaseCardId})
-            state.elements[id] = {.mark = StatusMark::Error, .reachable = false};
+            state.elements[id] = {.mark = State::Error, .reachable = false};
         const ProductProfile *profile = profileById(sevenNodePlan().product);
         const TopologyDiagram changed = layoutTopology(sevenNodePlan(), profile, state);
         for (const DiagramBox &box : layoutTopology(sevenNodePlan(), profile, running).boxes)
@@ -425,9 +425,9 @@ private slots:
     {
         const ClusterPlan plan = sevenNodePlan();
         TopologyState state = topologyState(plan, {});
-        state.elements[kHBaseCardId] = {.mark = StatusMark::Error, .reachable = false};
-        state.elements[kZooKeeperCardId].mark = StatusMark::Warning;
-        state.elements[zooKeeperServerKey(u"hbase3.example.com"_s)].mark = StatusMark::Error;
+        state.elements[kHBaseCardId] = {.mark = State::Error, .reachable = false};
+        state.elements[kZooKeeperCardId].mark = State::Warning;
+        state.elements[zooKeeperServerKey(u"hbase3.example.com"_s)].mark = State::Error;
         const TopologyDiagram diagram = layoutTopology(plan, profileById(plan.product), state);
         QVERIFY(hasText(diagram, kHBaseCardId, u"HBase No response"_s));
         QCOMPARE(iconNamesInBox(diagram, kZooKeeperCardId), u"warning error"_s);
@@ -480,7 +480,7 @@ private slots:
         const TopologyState state = topologyState(
             sevenNodePlan(), {makeIssue(Severity::Hint, where), makeIssue(Severity::Error, where),
                               makeIssue(Severity::Warning, where)});
-        QCOMPARE(state.element(box).mark, StatusMark::Error);
+        QCOMPARE(state.element(box).mark, State::Error);
         QCOMPARE(state.element(box).issue, u"message of "_s + where);
         QCOMPARE(state.errorCount + state.warningCount + state.hintCount, 3);
         const TopologyDiagram diagram =

@@ -185,7 +185,7 @@ private slots:
     void icons_take_the_colours_of_the_drawing()
     {
         TopologyState state;
-        state.elements[kDatabaseCardId].mark = StatusMark::Passed;
+        state.elements[kDatabaseCardId].mark = State::Passed;
         const QByteArray svg = renderSvg(sevenNodePlan(), state, u"a"_s);
         QVERIFY(!svg.contains("currentColor"));
         QVERIFY(svg.contains("M4.7 8.3l2.3 2.3 4.3-4.8")); // The check mark of the icon.

@@ -120,20 +120,20 @@ private slots:
         share(purposes);
         QVERIFY_OK(createMissingDatabases(m_input));
         QTEST(characterSetOfSharedDatabase(), "characterSet");
-        QCOMPARE(encodingReport().status, ProbeStatus::Passed);
+        QCOMPARE(encodingReport().status, State::Passed);
         for (const QString &purpose : purposes)
             QVERIFY(m_mariaDb.execute(typicalStatements(purpose)));
-        QCOMPARE(encodingReport().status, ProbeStatus::Passed);
+        QCOMPARE(encodingReport().status, State::Passed);
     }
 
     void existing_mysql_database_is_tested_for_each_purpose_data()
     {
         QTest::addColumn<QString>("characterSet");
-        QTest::addColumn<ProbeStatus>("status");
-        QTest::newRow("processedData statistics") << u"latin1"_s << ProbeStatus::Warned;
-        QTest::newRow("metrics geolocation") << u"latin1"_s << ProbeStatus::Warned;
-        QTest::newRow("users statistics") << u"utf8mb3"_s << ProbeStatus::Failed;
-        QTest::newRow("users processedData") << u"utf8mb3"_s << ProbeStatus::Failed;
+        QTest::addColumn<State>("status");
+        QTest::newRow("processedData statistics") << u"latin1"_s << State::Warning;
+        QTest::newRow("metrics geolocation") << u"latin1"_s << State::Warning;
+        QTest::newRow("users statistics") << u"utf8mb3"_s << State::Error;
+        QTest::newRow("users processedData") << u"utf8mb3"_s << State::Error;
     }
     void existing_mysql_database_is_tested_for_each_purpose()
     {
@@ -145,7 +145,7 @@ private slots:
         const ProbeReport report = encodingReport();
         QTEST(report.status, "status");
         QVERIFY(m_mariaDb.execute({report.hint.section(u": "_s, 1)}));
-        QCOMPARE(encodingReport().status, ProbeStatus::Passed);
+        QCOMPARE(encodingReport().status, State::Passed);
     }
 
     void latin1_places_get_a_conversion()
@@ -158,9 +158,9 @@ private slots:
         QVERIFY(m_mariaDb.execute({statements.first() + u" CHARACTER SET latin1"_s}));
         QVERIFY(!arePlacesMissing());
         const ProbeReport report = encodingReport();
-        QCOMPARE(report.status, ProbeStatus::Warned);
+        QCOMPARE(report.status, State::Warning);
         QVERIFY(m_mariaDb.execute({report.hint.section(u": "_s, 1), statements.last()}));
-        QCOMPARE(encodingReport().status, ProbeStatus::Passed);
+        QCOMPARE(encodingReport().status, State::Passed);
     }
 
     void utf8mb4_statistics_are_judged_by_their_tables()
@@ -169,22 +169,22 @@ private slots:
         QVERIFY(m_mariaDb.execute(
             {u"CREATE DATABASE shared CHARACTER SET utf8mb4"_s,
              u"CREATE TABLE shared.API_LAST_ACCESS_TIME_SUMMARY (api VARCHAR(254) PRIMARY KEY) COLLATE utf8mb4_bin"_s}));
-        QCOMPARE(encodingReport().status, ProbeStatus::Failed);
+        QCOMPARE(encodingReport().status, State::Error);
         QVERIFY(m_mariaDb.execute(
             {u"CREATE TABLE shared.API_REQUEST_SUMMARY (userId VARCHAR(4) PRIMARY KEY) COLLATE utf8mb4_bin"_s,
              u"INSERT INTO shared.API_REQUEST_SUMMARY VALUES ('欧阳娜娜')"_s}));
-        QCOMPARE(encodingReport().status, ProbeStatus::Passed);
+        QCOMPARE(encodingReport().status, State::Passed);
 
         QVERIFY(m_mariaDb.execute(
             {u"ALTER TABLE shared.API_REQUEST_SUMMARY CONVERT TO CHARACTER SET utf8mb4 COLLATE utf8mb4_general_ci"_s}));
         const ProbeReport report = encodingReport();
-        QCOMPARE(report.status, ProbeStatus::Warned);
+        QCOMPARE(report.status, State::Warning);
         QCOMPARE(report.summary,
                  u"In shared, names that differ only in case overwrite each other's counts"_s);
         QVERIFY(m_mariaDb.execute(report.details.value(u"conversion"_s).toStringList()));
         QCOMPARE(m_mariaDb.rows(u"SELECT * FROM shared.API_REQUEST_SUMMARY"_s),
                  QList<QStringList>{{u"欧阳娜娜"_s}});
-        QCOMPARE(encodingReport().status, ProbeStatus::Passed);
+        QCOMPARE(encodingReport().status, State::Passed);
     }
 
     void postgresql_with_a_latin1_default_gets_databases_for_any_name()
@@ -206,14 +206,14 @@ private slots:
         share({u"processedData"_s});
         QVERIFY_OK(createMissingDatabases(m_input));
         QCOMPARE(server.run({u"SHOW server_encoding"_s}, u"statdb"_s), "done\nUTF8\n");
-        QCOMPARE(encodingReport().status, ProbeStatus::Passed);
+        QCOMPARE(encodingReport().status, State::Passed);
 
         const ClusterPlan plan = m_input.plan;
         for (const QString &purpose : {u"statistics"_s, u"geolocation"_s}) {
             m_input.plan = plan;
             share({purpose});
             const ProbeReport report = encodingReport();
-            QCOMPARE(report.status, ProbeStatus::Warned);
+            QCOMPARE(report.status, State::Warning);
             QVERIFY2(report.summary.startsWith(u"shared (LATIN1)"_s), qPrintable(report.summary));
         }
         QVERIFY(arePlacesMissing());

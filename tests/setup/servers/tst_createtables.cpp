@@ -197,9 +197,9 @@ private slots:
         m_mysql.configurePlan(input.plan, u"das"_s);
         input.plan.connection().url = u"mysql://127.0.0.1:%1/{database}"_s.arg(m_mysql.port());
         const QList<ProbeReport> reports = testDatabases(input);
-        QCOMPARE(reports.first().status, ProbeStatus::Failed);
+        QCOMPARE(reports.first().status, State::Error);
         QCOMPARE(reports.first().where, u"connections/main/url"_s);
-        QCOMPARE(std::ranges::count(reports, ProbeStatus::Passed, &ProbeReport::status), 0);
+        QCOMPARE(std::ranges::count(reports, State::Passed, &ProbeReport::status), 0);
         QVERIFY_ERROR(createMissingDatabases(input), u"connections/main/url: A JDBC URL must"_s);
     }
 
@@ -349,7 +349,7 @@ private slots:
         QVERIFY(m_mysql.execute({u"CREATE TABLE metrics.SOMEBODYS (ID INTEGER)"_s}));
         const QList<ProbeReport> reports = testDatabases(input);
         const ProbeReport report = test::reportForCheck(reports, u"databases"_s);
-        QCOMPARE(report.status, ProbeStatus::Warned);
+        QCOMPARE(report.status, State::Warning);
         QCOMPARE(report.summary,
                  u"These databases have no tables: userdb, regdb; places has no tables "
                  "of places, so no country will be found"_s);
@@ -384,8 +384,7 @@ private slots:
                  u"one has tables, but lacks some of those of dbscripts/postgresql.sql"_s);
         QVERIFY_OK(createMissingTables(input, test::standInTableScripts()));
         QVERIFY(!server.run({u"SELECT * FROM reg.reg_path"_s}, u"one"_s).isEmpty());
-        QCOMPARE(test::reportForCheck(testDatabases(input), u"databases"_s).status,
-                 ProbeStatus::Passed);
+        QCOMPARE(test::reportForCheck(testDatabases(input), u"databases"_s).status, State::Passed);
     }
 
     void existing_administrator_is_seen_and_its_password_is_compared()
@@ -397,24 +396,24 @@ private slots:
         input.plan.security.hasCustomAdminPassword = true;
         const auto statusWithPassword = [&input](const QString &password) {
             input.secrets[kAdminPasswordName] = password;
-            QMap<CheckId, ProbeStatus> statusByCheck;
+            QMap<CheckId, State> statusByCheck;
             const ProbeTask task = probeTasks(input, {kDatabaseProbeName}).first();
             ProbeRun run(task, std::chrono::minutes(1), [&](const ProbeReport &report) {
                 statusByCheck[report.check] = report.status;
             });
             task.run(run);
-            return statusByCheck.value(CheckId::Databases, ProbeStatus::Skipped);
+            return statusByCheck.value(CheckId::Databases, State::NotChecked);
         };
         QVERIFY_OK(createMissingTables(
             input, {{u"dbscripts/mysql5.7.sql"_s, "CREATE TABLE REG_PATH (ID INT);"},
                     {u"dbscripts/metrics/mysql.sql"_s, kMetricsScript}}));
         QVERIFY(m_mysql.execute(
             {u"CREATE TABLE userdb.UM_USER (UM_USER_NAME TEXT, UM_USER_PASSWORD TEXT, UM_SALT_VALUE TEXT, UM_TENANT_ID INT)"_s}));
-        QCOMPARE(statusWithPassword(u"generated"_s), ProbeStatus::Passed);
+        QCOMPARE(statusWithPassword(u"generated"_s), State::Passed);
         QVERIFY(m_mysql.execute(
             {u"INSERT INTO userdb.UM_USER VALUES ('admin', TO_BASE64(UNHEX(SHA2('presentsalt', 256))), 'salt', -1234)"_s}));
-        QCOMPARE(statusWithPassword(u"generated"_s), ProbeStatus::Warned);
-        QCOMPARE(statusWithPassword(u"present"_s), ProbeStatus::Passed);
+        QCOMPARE(statusWithPassword(u"generated"_s), State::Warning);
+        QCOMPARE(statusWithPassword(u"present"_s), State::Passed);
     }
 };
 

@@ -45,7 +45,7 @@ QVersionNumber pgBouncerVersion()
 #define VERIFY_CHECK(checkId, expectedStatus, expectedText)                                        \
     do {                                                                                           \
         m_lastCheckReport = test::reportForCheck(runProbe(), checkId);                             \
-        QVERIFY2(m_lastCheckReport.status == ProbeStatus::expectedStatus &&                        \
+        QVERIFY2(m_lastCheckReport.status == State::expectedStatus &&                              \
                      (m_lastCheckReport.summary + m_lastCheckReport.hint).contains(expectedText),  \
                  qPrintable(test::formatReports({m_lastCheckReport})));                            \
     } while (false)
@@ -194,9 +194,9 @@ private slots:
     {
         useMariaDb();
         QVERIFY(m_mariaDb.execute({u"SET GLOBAL binlog_format = STATEMENT"_s}));
-        VERIFY_SETTINGS(Failed, u"binlog_format is STATEMENT"_s);
+        VERIFY_SETTINGS(Error, u"binlog_format is STATEMENT"_s);
         QVERIFY_OK(createMissingTables(probeInput(), kTableScriptsByPath));
-        VERIFY_SETTINGS(Failed, u"ROW or MIXED"_s);
+        VERIFY_SETTINGS(Error, u"ROW or MIXED"_s);
         QVERIFY(m_mariaDb.execute({u"SET GLOBAL binlog_format = MIXED"_s}));
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
     }
@@ -208,7 +208,7 @@ private slots:
         m_plan.connection().user = u"least"_s;
         QVERIFY(m_mariaDb.execute(
             {u"SET GLOBAL init_connect = 'SET SESSION TRANSACTION READ ONLY'"_s}));
-        VERIFY_SETTINGS(Failed, u"A test write failed"_s);
+        VERIFY_SETTINGS(Error, u"A test write failed"_s);
     }
 
     void tables_get_invisible_keys_where_the_server_requires_keys()
@@ -216,7 +216,7 @@ private slots:
         useMariaDb();
         m_plan.connection().user = u"least"_s;
         QVERIFY(m_mariaDb.execute({u"SET GLOBAL innodb_force_primary_key = ON"_s}));
-        VERIFY_SETTINGS(Failed, u"Let DAS Setup create the tables"_s);
+        VERIFY_SETTINGS(Error, u"Let DAS Setup create the tables"_s);
         QCOMPARE(m_lastCheckReport.facts.fix, SuggestedFix::CreateTables);
         QVERIFY_OK(createMissingTables(probeInput(), kTableScriptsByPath));
         VERIFY_SETTINGS(Passed, u"a test write succeeded"_s);
@@ -233,7 +233,7 @@ private slots:
         QVERIFY(m_mariaDb.execute({u"SET GLOBAL enforce_storage_engine = InnoDB"_s}));
         QTest::ignoreMessage(QtWarningMsg, QRegularExpression(u"NO_ENGINE_SUBSTITUTION"_s));
         QVERIFY(!m_mariaDb.execute({createTableStatement}));
-        VERIFY_SETTINGS(Failed, u"MyISAM is disabled"_s);
+        VERIFY_SETTINGS(Error, u"MyISAM is disabled"_s);
         applyOfferedFix();
         VERIFY_SETTINGS(Passed, u"correct"_s);
 
@@ -252,9 +252,9 @@ private slots:
              u"CREATE TABLE analytics_processed_data_store.ANX___b (id INT) ENGINE=MyISAM"_s}));
         const QString countQuery = u"SELECT COUNT(*) FROM information_schema.TABLES WHERE "
                                    "TABLE_NAME LIKE 'ANX%' AND ENGINE = 'InnoDB'"_s;
-        VERIFY_SETTINGS(Warned, u"can hang on these MyISAM tables"_s);
+        VERIFY_SETTINGS(Warning, u"can hang on these MyISAM tables"_s);
         applyOfferedFix();
-        VERIFY_SETTINGS(Warned, u"ENGINE=InnoDB"_s);
+        VERIFY_SETTINGS(Warning, u"ENGINE=InnoDB"_s);
         QCOMPARE(m_mariaDb.rows(countQuery), QList<QStringList>{{u"0"_s}});
 
         QVERIFY(m_mariaDb.execute(m_lastCheckReport.details.value(u"conversion"_s).toStringList()));
@@ -276,9 +276,9 @@ private slots:
     {
         usePostgres();
         QVERIFY(!m_postgres.run({u"CREATE PUBLICATION p FOR ALL TABLES"_s}, u"regdb"_s).isEmpty());
-        VERIFY_SETTINGS(Failed, u"REPLICA IDENTITY FULL"_s);
+        VERIFY_SETTINGS(Error, u"REPLICA IDENTITY FULL"_s);
         QVERIFY_OK(createMissingTables(probeInput(), kTableScriptsByPath));
-        VERIFY_SETTINGS(Failed, u"reg_resource_tag"_s);
+        VERIFY_SETTINGS(Error, u"reg_resource_tag"_s);
         QVERIFY(
             !m_postgres.run({u"ALTER TABLE reg_resource_tag REPLICA IDENTITY FULL"_s}, u"regdb"_s)
                  .isEmpty());
@@ -296,7 +296,7 @@ private slots:
     {
         QFETCH(const QByteArray, settings);
         usePgBouncer("pool_mode = transaction\n" + settings);
-        VERIFY_SETTINGS(Failed, u"prepareThreshold=0"_s);
+        VERIFY_SETTINGS(Error, u"prepareThreshold=0"_s);
         QCOMPARE(queryThroughPgBouncer(u"SELECT count(*) FROM pg_prepared_statements"_s), "0");
         applyOfferedFix();
         QCOMPARE(m_plan.connection().urlOptions, u"prepareThreshold=0"_s);
@@ -308,7 +308,7 @@ private slots:
     void connection_test_leaves_no_session_settings_behind_in_pgbouncer()
     {
         usePgBouncer("pool_mode = transaction\ndefault_pool_size = 1");
-        VERIFY_SETTINGS(Failed, u"PgBouncer"_s);
+        VERIFY_SETTINGS(Error, u"PgBouncer"_s);
         QCOMPARE(queryThroughPgBouncer(u"SHOW bytea_output"_s), "hex");
     }
 
@@ -321,7 +321,7 @@ private slots:
     void statement_pooling_fails()
     {
         usePgBouncer("pool_mode = statement");
-        VERIFY_SETTINGS(Failed, u"A test transaction in"_s);
+        VERIFY_SETTINGS(Error, u"A test transaction in"_s);
     }
 
     void pooler_that_manages_prepared_statements_passes()
@@ -335,14 +335,14 @@ private slots:
     void startup_parameters_that_the_pooler_refuses_are_reported()
     {
         usePgBouncer("pool_mode = session");
-        VERIFY_CHECK(u"driver"_s, Failed, u"ignore_startup_parameters = extra_float_digits"_s);
+        VERIFY_CHECK(u"driver"_s, Error, u"ignore_startup_parameters = extra_float_digits"_s);
         m_plan.connection().driverJar = u"postgresql-42.7.8.jar"_s;
-        VERIFY_CHECK(u"driver"_s, Skipped, u"was not run"_s); // That jar does not exist.
+        VERIFY_CHECK(u"driver"_s, NotChecked, u"was not run"_s); // That jar does not exist.
         m_pgBouncer.reset();
         usePgBouncer("ignore_startup_parameters = extra_float_digits");
-        VERIFY_CHECK(u"driver"_s, Skipped, u"was not run"_s);
+        VERIFY_CHECK(u"driver"_s, NotChecked, u"was not run"_s);
         m_plan.databases.users.schema = u"public"_s;
-        VERIFY_CHECK(u"driver"_s, Failed, u"currentSchema"_s);
+        VERIFY_CHECK(u"driver"_s, Error, u"currentSchema"_s);
     }
 
     void jdbc_driver_is_tried_before_the_databases_exist()
@@ -354,7 +354,7 @@ private slots:
         m_plan.databases.users.name = u"missing"_s;
         m_plan.connection().driverJar = u"/usr/share/java/postgresql.jar"_s;
         m_plan.connection().driverClass = u"org.postgresql.Nowhere"_s;
-        VERIFY_CHECK(u"driver"_s, Failed, u"org.postgresql.Nowhere"_s);
+        VERIFY_CHECK(u"driver"_s, Error, u"org.postgresql.Nowhere"_s);
     }
 
     void fix_changes_every_url_of_the_tested_server_and_no_other()

@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 namespace das::tst_fakenamenode {
 
 using test::FakeNameNode;
-using State = test::FakeNameNode::ServerMode;
+using ServerMode = test::FakeNameNode::ServerMode;
 
 namespace {
 
@@ -52,14 +52,14 @@ private slots:
 
     void real_client_is_refused_by_an_unavailable_fake_namenode_data()
     {
-        QTest::addColumn<State>("state");
-        QTest::newRow("standby") << State::Standby;
-        QTest::newRow("Kerberos only") << State::KerberosOnly;
-        QTest::newRow("old version") << State::HadoopVersion1;
+        QTest::addColumn<ServerMode>("state");
+        QTest::newRow("standby") << ServerMode::Standby;
+        QTest::newRow("Kerberos only") << ServerMode::KerberosOnly;
+        QTest::newRow("old version") << ServerMode::HadoopVersion1;
     }
     void real_client_is_refused_by_an_unavailable_fake_namenode()
     {
-        QFETCH(const State, state);
+        QFETCH(const ServerMode, state);
         const FakeNameNode server({.state = state});
         QCOMPARE(runHdfsClient(server.port(), {u"df"_s}), QString());
     }

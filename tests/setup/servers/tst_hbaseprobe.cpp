@@ -25,7 +25,7 @@ QString describeChecksThatDidNotPass(const QList<ProbeReport> &reports)
 {
     QStringList checks;
     for (const ProbeReport &report : reports) {
-        if (report.status != ProbeStatus::Passed)
+        if (report.status != State::Passed)
             checks.append(checkName(report.check) + u':' + probeStatusName(report.status));
     }
     return checks.join(u' ');
@@ -92,12 +92,12 @@ private slots:
                                   "PBUF" + test::protobufBytesField(1, entry));
         };
         QVERIFY(grant("other", {0, 1, 3}));
-        QCOMPARE(privileges().status, ProbeStatus::Warned);
+        QCOMPARE(privileges().status, State::Warning);
         QVERIFY(privileges().hint.endsWith(u"grant 'wso2', 'RWC', '@default'"_s));
         QVERIFY(grant("wso2", {0, 1}));
-        QCOMPARE(privileges().status, ProbeStatus::Warned);
+        QCOMPARE(privileges().status, State::Warning);
         QVERIFY(grant("wso2", {0, 1, 3}));
-        QCOMPARE(privileges().status, ProbeStatus::Passed);
+        QCOMPARE(privileges().status, State::Passed);
     }
 
     void one_responding_quorum_member_is_enough()
@@ -263,7 +263,7 @@ private slots:
         QVERIFY2(
             test::reportForCheck(reports, u"names"_s).summary.contains(u"127.0.0.77 in the plan"_s),
             qPrintable(test::formatReports(reports)));
-        QCOMPARE(test::reportForCheck(reports, u"names"_s).status, ProbeStatus::Warned);
+        QCOMPARE(test::reportForCheck(reports, u"names"_s).status, State::Warning);
     }
 
     void old_versions_are_reported_data()

@@ -18,7 +18,7 @@ namespace das::tst_hdfsprobe {
 
 using test::FakeNameNode;
 using test::Fault;
-using State = test::FakeNameNode::ServerMode;
+using ServerMode = test::FakeNameNode::ServerMode;
 
 namespace {
 
@@ -50,10 +50,9 @@ private slots:
         const QList<ProbeReport> reports = test::runProbeTask(hdfsTaskForPort(server.port()));
         QCOMPARE(reports.size(), 6);
         for (const ProbeReport &report : reports.first(5))
-            QVERIFY2(report.status == ProbeStatus::Passed,
-                     qPrintable(test::formatReports(reports)));
+            QVERIFY2(report.status == State::Passed, qPrintable(test::formatReports(reports)));
         // The DataNode check is skipped, because the fake NameNode has no web interface.
-        QCOMPARE(reports.last().status, ProbeStatus::Skipped);
+        QCOMPARE(reports.last().status, State::NotChecked);
         QCOMPARE(reports.first().where, u"eventStore/hdfs"_s);
         QCOMPARE(factsAndDetailsToJson(reports.first()).value(u"version"_s), u"2.7.1"_s);
         QCOMPARE(test::printedFacts(reports, u"state"_s).value(u"state"_s), u"active"_s);
@@ -74,42 +73,41 @@ private slots:
     {
         QTest::addColumn<FakeNameNode::Configuration>("setup");
         QTest::addColumn<QString>("check");
-        QTest::addColumn<ProbeStatus>("status");
+        QTest::addColumn<State>("status");
         QTest::addColumn<QString>("words");
         using Setup = FakeNameNode::Configuration;
-        QTest::newRow("standby") << Setup{.state = State::Standby} << u"state"_s
-                                 << ProbeStatus::Failed << u"state standby"_s;
-        QTest::newRow("starting") << Setup{.state = State::Starting} << u"server"_s
-                                  << ProbeStatus::Failed << u"still starting"_s;
-        QTest::newRow("Kerberos only") << Setup{.state = State::KerberosOnly} << u"server"_s
-                                       << ProbeStatus::Failed << u"requires Kerberos"_s;
-        QTest::newRow("old version") << Setup{.state = State::HadoopVersion1} << u"server"_s
-                                     << ProbeStatus::Failed << u"version 4 of Hadoop's IPC"_s;
-        QTest::newRow("other server") << Setup{.state = State::NonNameNodeService} << u"server"_s
-                                      << ProbeStatus::Failed << u"but not a NameNode"_s;
+        QTest::newRow("standby") << Setup{.state = ServerMode::Standby} << u"state"_s
+                                 << State::Error << u"state standby"_s;
+        QTest::newRow("starting") << Setup{.state = ServerMode::Starting} << u"server"_s
+                                  << State::Error << u"still starting"_s;
+        QTest::newRow("Kerberos only") << Setup{.state = ServerMode::KerberosOnly} << u"server"_s
+                                       << State::Error << u"requires Kerberos"_s;
+        QTest::newRow("old version") << Setup{.state = ServerMode::HadoopVersion1} << u"server"_s
+                                     << State::Error << u"version 4 of Hadoop's IPC"_s;
+        QTest::newRow("other server") << Setup{.state = ServerMode::NonNameNodeService}
+                                      << u"server"_s << State::Error << u"but not a NameNode"_s;
         QTest::newRow("web server instead of a NameNode")
-            << Setup{.state = State::HttpServer} << u"server"_s << ProbeStatus::Failed
+            << Setup{.state = ServerMode::HttpServer} << u"server"_s << State::Error
             << u"it responds with HTTP"_s;
-        QTest::newRow("safe mode") << Setup{.isInSafeMode = true} << u"safe-mode"_s
-                                   << ProbeStatus::Warned << u"in safe mode"_s;
+        QTest::newRow("safe mode")
+            << Setup{.isInSafeMode = true} << u"safe-mode"_s << State::Warning << u"in safe mode"_s;
         QTest::newRow("before 2.6")
-            << Setup{.version = "2.5.2"} << u"server"_s << ProbeStatus::Warned << u"Hadoop 2.5.2"_s;
+            << Setup{.version = "2.5.2"} << u"server"_s << State::Warning << u"Hadoop 2.5.2"_s;
         QTest::newRow("no DataNode")
             << Setup{.capacityBytes = 0, .usedBytes = 0, .remainingBytes = 0} << u"capacity"_s
-            << ProbeStatus::Failed << u"No DataNode has joined"_s;
+            << State::Error << u"No DataNode has joined"_s;
         QTest::newRow("nearly full")
-            << Setup{.remainingBytes = 10} << u"capacity"_s << ProbeStatus::Warned << u"Only 10"_s;
+            << Setup{.remainingBytes = 10} << u"capacity"_s << State::Warning << u"Only 10"_s;
         QTest::newRow("missing blocks") << Setup{.missingBlockCount = 2} << u"capacity"_s
-                                        << ProbeStatus::Warned << u"2 blocks are missing"_s;
+                                        << State::Warning << u"2 blocks are missing"_s;
         QTest::newRow("data folder not writable")
-            << Setup{.mode = 0755} << u"writing"_s << ProbeStatus::Warned
+            << Setup{.mode = 0755} << u"writing"_s << State::Warning
             << u"Only das can write to /_data"_s;
         QTest::newRow("root folder not writable")
-            << Setup{.hasDataFolder = false, .mode = 0755} << u"writing"_s << ProbeStatus::Warned
+            << Setup{.hasDataFolder = false, .mode = 0755} << u"writing"_s << State::Warning
             << u"Only das can write to /,"_s;
-        QTest::newRow("version query denied")
-            << Setup{.allowsHadoopVersionQuery = false} << u"server"_s << ProbeStatus::Passed
-            << u"superuser"_s;
+        QTest::newRow("version query denied") << Setup{.allowsHadoopVersionQuery = false}
+                                              << u"server"_s << State::Passed << u"superuser"_s;
     }
     void each_problem_affects_only_its_own_check()
     {
@@ -125,12 +123,12 @@ private slots:
                 isBeforeAffectedCheck = false;
                 QTEST(report.status, "status");
                 QVERIFY2(report.summary.contains(words), qPrintable(report.summary));
-                QCOMPARE(report.hint.isEmpty(), report.status == ProbeStatus::Passed);
+                QCOMPARE(report.hint.isEmpty(), report.status == State::Passed);
                 continue;
             }
-            QVERIFY2(report.status == ProbeStatus::Passed ||
+            QVERIFY2(report.status == State::Passed ||
                          ((!isBeforeAffectedCheck || report.check == CheckId::DataNodes) &&
-                          report.status == ProbeStatus::Skipped),
+                          report.status == State::NotChecked),
                      qPrintable(test::formatReports(reports)));
         }
         QVERIFY(!isBeforeAffectedCheck);
@@ -183,11 +181,11 @@ private slots:
         const QList<ProbeReport> reports =
             test::runProbeTask(hdfsTaskForPort(server.port()), 600ms);
         QCOMPARE(reports.size(), 6);
-        QCOMPARE(reports.first().status, ProbeStatus::Failed);
+        QCOMPARE(reports.first().status, State::Error);
         QVERIFY2(reports.first().summary.contains(words), qPrintable(test::formatReports(reports)));
         QVERIFY(!reports.first().hint.isEmpty());
         for (const ProbeReport &report : reports.sliced(1))
-            QCOMPARE(report.status, ProbeStatus::Skipped);
+            QCOMPARE(report.status, State::NotChecked);
     }
 
     void cancelled_test_ends_promptly()

@@ -130,7 +130,7 @@ private slots:
         const QList<ProbeReport> reports = runProbe();
         const QString text = test::formatReports(reports);
         const ProbeReport report = reportForCheck(reports, check);
-        QVERIFY2(report.status == (failure.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed),
+        QVERIFY2(report.status == (failure.isEmpty() ? State::Passed : State::Error),
                  qPrintable(text));
         QVERIFY2((report.summary + report.hint).contains(failure), qPrintable(text));
         QVERIFY(!text.contains(kPassword));
@@ -149,7 +149,7 @@ private slots:
         QCOMPARE(m_plan.connection().urlOptions,
                  u"characterEncoding=UTF-8&"_s + kWorkingEncryption);
         const ProbeReport beforeDownload = reportForCheck(runProbe(), u"driver"_s);
-        QCOMPARE(beforeDownload.status, ProbeStatus::Skipped);
+        QCOMPARE(beforeDownload.status, State::NotChecked);
         QVERIFY(beforeDownload.hint.contains("--fetch-jars"_L1));
 
         QVERIFY(QDir().mkpath(jarDownloadFolder()));
@@ -171,7 +171,7 @@ private slots:
         test::runProgram(u"openssl"_s, {u"pkcs12"_s, u"-export"_s, u"-inkey"_s, key, u"-in"_s,
                                         certificate, u"-passout"_s, u"pass:wso2carbon"_s, u"-out"_s,
                                         storePath(u"wso2carbon.jks"_s)});
-        QCOMPARE(reportForCheck(runProbe(), u"driver"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportForCheck(runProbe(), u"driver"_s).status, State::Passed);
         m_plan.security.keystore = m_home->filePath(u"not-created-yet.jks"_s);
         QCOMPARE(reportForCheck(runProbe(), u"driver"_s).facts.fix, SuggestedFix::Encrypt);
     }
@@ -193,7 +193,7 @@ private slots:
         authority.der = QSslCertificate(readFile(m_server.authorityFile()).value()).toDer();
         writeStore(u"client-truststore.jks"_s,
                    truststoreWithCertificate({}, authority, u"unknown here"_s));
-        QCOMPARE(reportForCheck(runProbe(), u"driver"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportForCheck(runProbe(), u"driver"_s).status, State::Passed);
     }
 
     void refused_user_of_one_database_fails_the_sign_in()
@@ -201,7 +201,7 @@ private slots:
         installDriver(kDriver5);
         m_plan.databases.users.user = u"nobody"_s;
         const ProbeReport signIn = reportForCheck(runProbe(), u"sign-in"_s);
-        QCOMPARE(signIn.status, ProbeStatus::Failed);
+        QCOMPARE(signIn.status, State::Error);
         QVERIFY2(signIn.summary.contains("as nobody"_L1), qPrintable(signIn.summary));
     }
 
@@ -212,7 +212,7 @@ private slots:
         qputenv("PATH", m_home->path().toUtf8());
         const ProbeReport driver = reportForCheck(runProbe(), u"driver"_s);
         qputenv("PATH", path);
-        QCOMPARE(driver.status, ProbeStatus::Warned);
+        QCOMPARE(driver.status, State::Warning);
         QCOMPARE(driver.summary, u"The driver was not run: this computer has no Java"_s);
         QVERIFY(driver.hint.startsWith("Install Java"_L1));
     }
@@ -222,15 +222,14 @@ private slots:
         QTest::addColumn<QString>("user");
         QTest::addColumn<QString>("database");
         QTest::addColumn<QString>("options");
-        QTest::addColumn<ProbeStatus>("status");
+        QTest::addColumn<State>("status");
         const QString plain = u"useSSL=false"_s;
-        QTest::newRow("missing database") << u"das"_s << u"later"_s << plain << ProbeStatus::Passed;
-        QTest::newRow("no privileges")
-            << u"powerless"_s << u"mysql"_s << plain << ProbeStatus::Failed;
+        QTest::newRow("missing database") << u"das"_s << u"later"_s << plain << State::Passed;
+        QTest::newRow("no privileges") << u"powerless"_s << u"mysql"_s << plain << State::Error;
         QTest::newRow("key refused")
-            << u"das"_s << u"mysql"_s << u"sslMode=REQUIRED"_s << ProbeStatus::Failed;
+            << u"das"_s << u"mysql"_s << u"sslMode=REQUIRED"_s << State::Error;
         QTest::newRow("encrypted")
-            << u"secure"_s << u"mysql"_s << kWorkingEncryption << ProbeStatus::Passed;
+            << u"secure"_s << u"mysql"_s << kWorkingEncryption << State::Passed;
     }
     void sign_in_from_a_host_tells_errors_apart_by_their_codes()
     {

@@ -55,7 +55,7 @@ QStringList createUserStatements(const QString &user, const QString &grants = {}
 }
 
 /// Returns the IDs of the checks that ended with `status`.
-QStringList checksWithStatus(const QList<ProbeReport> &reports, ProbeStatus status)
+QStringList checksWithStatus(const QList<ProbeReport> &reports, State status)
 {
     QStringList checks;
     for (const ProbeReport &report : reports) {
@@ -96,7 +96,7 @@ private slots:
     {
         QVERIFY(dropDatabases());
         const ProbeReport before = reportForCheck(runProbe(), u"databases"_s);
-        QCOMPARE(before.status, ProbeStatus::Warned);
+        QCOMPARE(before.status, State::Warning);
         QVERIFY2(before.summary.startsWith(u"11 of 11 databases are missing: "_s),
                  qPrintable(before.summary));
         QVERIFY(m_server.execute({u"CREATE DATABASE regdb CHARACTER SET utf8"_s}));
@@ -121,7 +121,7 @@ private slots:
         const QList<ProbeReport> reports = runProbe();
         QVERIFY(
             reportForCheck(reports, u"driver"_s).summary.startsWith(u"The driver was not run"_s));
-        QCOMPARE(checksWithStatus(reports, ProbeStatus::Passed).join(u' '),
+        QCOMPARE(checksWithStatus(reports, State::Passed).join(u' '),
                  u"server sign-in databases rights encoding settings connections"_s);
         const ProbeReport server = reportForCheck(reports, u"server"_s);
         QCOMPARE(factsAndDetailsToJson(server).value(u"product"_s).toString(), u"MariaDB"_s);
@@ -143,11 +143,11 @@ private slots:
     {
         QTest::addColumn<QStringList>("faultStatements");
         QTest::addColumn<QString>("user");
-        QTest::addColumn<ProbeStatus>("status");
+        QTest::addColumn<State>("status");
         QTest::addColumn<QString>("check");
         QTest::addColumn<QString>("words");
-        const auto failedStatus = ProbeStatus::Failed;
-        const auto warnedStatus = ProbeStatus::Warned;
+        const auto failedStatus = State::Error;
+        const auto warnedStatus = State::Warning;
         QTest::newRow("unknown user") << QStringList() << u"nobody"_s << failedStatus
                                       << u"sign-in"_s << u"wrong user or password"_s;
         QTest::newRow("user without privileges")
@@ -197,7 +197,7 @@ private slots:
     void each_problem_affects_only_its_own_check()
     {
         QFETCH(const QStringList, faultStatements);
-        QFETCH(const ProbeStatus, status);
+        QFETCH(const State, status);
         QFETCH(const QString, check);
         QFETCH(const QString, words);
         QVERIFY(m_server.execute(faultStatements));
@@ -207,10 +207,9 @@ private slots:
         const QString text = test::formatReports(reports);
         // The databases have no tables, which is a warning of its own.
         const QStringList expectedChecks =
-            status == ProbeStatus::Warned ? QStringList{u"databases"_s, check} : QStringList{check};
+            status == State::Warning ? QStringList{u"databases"_s, check} : QStringList{check};
         QVERIFY2(checksWithStatus(reports, status) == expectedChecks, qPrintable(text));
-        QVERIFY2(status == ProbeStatus::Failed ||
-                     checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
+        QVERIFY2(status == State::Error || checksWithStatus(reports, State::Error).isEmpty(),
                  qPrintable(text));
         const ProbeReport report = reportForCheck(reports, check);
         QVERIFY2(report.summary.contains(words), qPrintable(text));
@@ -238,9 +237,9 @@ private slots:
         m_password = password;
         m_plan.connection().urlOptions = options;
         const QList<ProbeReport> reports = runProbe();
-        QVERIFY(reportForCheck(reports, u"tls"_s).status != ProbeStatus::Failed);
+        QVERIFY(reportForCheck(reports, u"tls"_s).status != State::Error);
         const ProbeReport signInReport = reportForCheck(reports, u"sign-in"_s);
-        QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"sign-in"_s});
+        QCOMPARE(checksWithStatus(reports, State::Error), QStringList{u"sign-in"_s});
         QCOMPARE(factsAndDetailsToJson(signInReport).value(u"errorCode"_s).toInt(), 1045);
         QVERIFY2(signInReport.summary.contains(words), qPrintable(signInReport.summary));
         QVERIFY(password.isEmpty() || !test::formatReports(reports).contains(password));
@@ -249,9 +248,9 @@ private slots:
     void utf8mb4_database_is_reported_for_the_affected_versions_data()
     {
         QTest::addColumn<QString>("product");
-        QTest::addColumn<ProbeStatus>("status");
-        QTest::newRow("3.1.0 has a script for it") << u"wso2das-3.1.0"_s << ProbeStatus::Passed;
-        QTest::newRow("3.0.0 has none") << u"wso2das-3.0.0"_s << ProbeStatus::Warned;
+        QTest::addColumn<State>("status");
+        QTest::newRow("3.1.0 has a script for it") << u"wso2das-3.1.0"_s << State::Passed;
+        QTest::newRow("3.0.0 has none") << u"wso2das-3.0.0"_s << State::Warning;
     }
     void utf8mb4_database_is_reported_for_the_affected_versions()
     {
@@ -275,7 +274,7 @@ private slots:
         const QList<ProbeReport> reports = runProbe();
         QVERIFY(m_server.execute({u"SET GLOBAL innodb_default_row_format = DYNAMIC"_s,
                                   u"ALTER DATABASE regdb CHARACTER SET latin1"_s}));
-        QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"encoding"_s});
+        QCOMPARE(checksWithStatus(reports, State::Error), QStringList{u"encoding"_s});
         QVERIFY(reportForCheck(reports, u"encoding"_s).summary.contains(u"regdb is utf8mb4"_s));
         QVERIFY(reportForCheck(reports, u"encoding"_s)
                     .hint.contains(u"ALTER DATABASE `regdb` CHARACTER SET latin1"_s));
@@ -289,13 +288,13 @@ private slots:
         QVERIFY(m_server.execute(
             {u"CREATE TABLE newstats.API_REQUEST_SUMMARY (userId VARCHAR(254) PRIMARY KEY)"_s,
              u"INSERT INTO newstats.API_REQUEST_SUMMARY VALUES ('alice'), ('Alice'), ('Łukasz'), ('张伟')"_s}));
-        QCOMPARE(reportForCheck(runProbe(), u"encoding"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportForCheck(runProbe(), u"encoding"_s).status, State::Passed);
         QVERIFY(createDatabasesSql(*profileById(m_plan.product), m_plan)
                     .contains(u"`newstats` CHARACTER SET binary;"_s));
 
         m_plan.connection().urlOptions = u"useSSL=false&characterEncoding=ISO-8859-1"_s;
         const ProbeReport report = reportForCheck(runProbe(), u"encoding"_s);
-        QCOMPARE(report.status, ProbeStatus::Warned);
+        QCOMPARE(report.status, State::Warning);
         QVERIFY2(report.hint.contains(u"characterEncoding=UTF-8"_s), qPrintable(report.hint));
     }
 
@@ -305,7 +304,7 @@ private slots:
         m_plan.connection().urlOptions = u"useSSL=false&characterEncoding=UTF-8"_s;
         QVERIFY(m_server.execute({u"CREATE DATABASE oldstats CHARACTER SET latin1"_s}));
         const ProbeReport withoutTables = reportForCheck(runProbe(), u"encoding"_s);
-        QCOMPARE(withoutTables.status, ProbeStatus::Warned);
+        QCOMPARE(withoutTables.status, State::Warning);
         QVERIFY2(withoutTables.hint.endsWith(u"ALTER DATABASE `oldstats` CHARACTER SET binary"_s),
                  qPrintable(withoutTables.hint));
 
@@ -315,7 +314,7 @@ private slots:
              u"INSERT INTO oldstats.API_REQUEST_SUMMARY VALUES ('Müller', 1)"_s,
              u"ALTER DATABASE oldstats CHARACTER SET binary"_s}));
         const ProbeReport withTables = reportForCheck(runProbe(), u"encoding"_s);
-        QCOMPARE(withTables.status, ProbeStatus::Warned);
+        QCOMPARE(withTables.status, State::Warning);
 
         QVERIFY(m_server.execute(withTables.details.value(u"conversion"_s).toStringList()));
         QVERIFY(m_server.execute(
@@ -324,7 +323,7 @@ private slots:
             {u"Müller"_s, u"1"_s}, {u"müller"_s, u"2"_s}, {u"张伟"_s, u"3"_s}};
         QCOMPARE(m_server.rows(u"SELECT * FROM oldstats.API_REQUEST_SUMMARY ORDER BY total"_s),
                  expectedRows);
-        QCOMPARE(reportForCheck(runProbe(), u"encoding"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportForCheck(runProbe(), u"encoding"_s).status, State::Passed);
     }
 
     void no_zero_date_mode_is_accepted_if_the_tables_exist()
@@ -340,7 +339,7 @@ private slots:
         for (const QString &name : databases)
             QVERIFY(m_server.execute(
                 {u"DROP TABLE %1.REG_PATH, %1.UM_USER"_s.arg(quoteSqlName(name))}));
-        QCOMPARE(report.status, ProbeStatus::Passed);
+        QCOMPARE(report.status, State::Passed);
         QCOMPARE(factsAndDetailsToJson(report).value(u"tables"_s)[u"userdb"_s].toString(),
                  u"there"_s);
         QCOMPARE(factsAndDetailsToJson(report).value(u"tables"_s)[u"metrics"_s].toString(),
@@ -370,11 +369,11 @@ private slots:
         if (options.isEmpty())
             isUsed = !version.startsWith("5.5.5-"_L1);
         const ProbeReport tls = reportForCheck(reports, u"tls"_s);
-        QCOMPARE(tls.status, isUsed ? ProbeStatus::Passed : ProbeStatus::Skipped);
+        QCOMPARE(tls.status, isUsed ? State::Passed : State::NotChecked);
         QCOMPARE(factsAndDetailsToJson(tls).value(u"used"_s).toBool(), isUsed);
         QCOMPARE(factsAndDetailsToJson(tls).value(u"version"_s).toString().startsWith("TLSv1."_L1),
                  isUsed);
-        QCOMPARE(reportForCheck(reports, u"sign-in"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportForCheck(reports, u"sign-in"_s).status, State::Passed);
     }
 
     /// In the URL parameters, RIGHT and OTHER stand for the certificates of two authorities.
@@ -418,7 +417,7 @@ private slots:
                                                   : "password was not sent"_L1),
                  qPrintable(test::formatReports(reports)));
         QCOMPARE(reportForCheck(reports, u"sign-in"_s).status,
-                 isAccepted ? ProbeStatus::Passed : ProbeStatus::Skipped);
+                 isAccepted ? State::Passed : State::NotChecked);
         if (isAccepted) {
             QVERIFY_OK(createMissingDatabases(probeInput()));
             return;
@@ -432,11 +431,11 @@ private slots:
         m_plan.databases.users.url =
             u"jdbc:mysql://127.0.0.1:%1/userdb?sslMode=VERIFY_CA&trustCertificateKeyStoreUrl=file:/only/on/nodes.jks"_s
                 .arg(m_server.port());
-        QCOMPARE(checksWithStatus(runProbe(), ProbeStatus::Failed), QStringList{u"tls"_s});
+        QCOMPARE(checksWithStatus(runProbe(), State::Error), QStringList{u"tls"_s});
         qputenv("DAS_SETUP_DATABASE_CA", m_server.authorityFile().toUtf8());
         const QList<ProbeReport> reports = runProbe();
         qunsetenv("DAS_SETUP_DATABASE_CA");
-        QVERIFY2(reportForCheck(reports, u"sign-in"_s).status == ProbeStatus::Passed,
+        QVERIFY2(reportForCheck(reports, u"sign-in"_s).status == State::Passed,
                  qPrintable(test::formatReports(reports)));
     }
 
@@ -450,7 +449,7 @@ private slots:
                              kPublicFileMode));
         m_plan.connection().urlOptions =
             u"useSSL=true&trustCertificateKeyStoreUrl=file://"_s + truststore;
-        QCOMPARE(reportForCheck(runProbe(), u"sign-in"_s).status, ProbeStatus::Passed);
+        QCOMPARE(reportForCheck(runProbe(), u"sign-in"_s).status, State::Passed);
     }
 
     void session_accepts_only_the_verified_certificate()
@@ -474,7 +473,7 @@ private slots:
         QVERIFY(
             m_server.rows(u"SHOW DATABASES"_s).contains(QStringList{nameWithSpecialCharacters}));
         const QList<ProbeReport> reports = runProbe();
-        QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
+        QVERIFY2(checksWithStatus(reports, State::Error).isEmpty(),
                  qPrintable(test::formatReports(reports)));
         QCOMPARE(test::printedFacts(reports, u"databases"_s).value(u"missing"_s),
                  QJsonValue(QJsonArray()));
@@ -574,7 +573,7 @@ private slots:
         const test::HangGuard hangGuard;
         const QList<ProbeReport> reports = runProbe(500ms);
         const ProbeReport report = reportForCheck(reports, u"server"_s);
-        QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"server"_s});
+        QCOMPARE(checksWithStatus(reports, State::Error), QStringList{u"server"_s});
         QVERIFY2(report.summary.contains(words), qPrintable(report.summary));
         QVERIFY(!report.hint.isEmpty());
         QVERIFY_ERROR(createMissingDatabases(probeInput(), 500ms), words);
@@ -588,14 +587,14 @@ private slots:
         QVERIFY2(startServer({u"--skip-ssl"_s}), m_server.output().constData());
         m_plan.connection().urlOptions = u"useSSL=true&requireSSL=true"_s;
         const QList<ProbeReport> reports = runProbe();
-        QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"tls"_s});
-        QCOMPARE(reportForCheck(reports, u"sign-in"_s).status, ProbeStatus::Skipped);
+        QCOMPARE(checksWithStatus(reports, State::Error), QStringList{u"tls"_s});
+        QCOMPARE(reportForCheck(reports, u"sign-in"_s).status, State::NotChecked);
         QVERIFY_ERROR(createMissingDatabases(probeInput()), u"require encryption"_s);
         QVERIFY_ERROR(createMissingTables(probeInput(), {}, {}), u"require encryption"_s);
         m_plan.connection().urlOptions = u"useSSL=true"_s;
-        QCOMPARE(reportForCheck(runProbe(), u"tls"_s).status, ProbeStatus::Warned);
+        QCOMPARE(reportForCheck(runProbe(), u"tls"_s).status, State::Warning);
         m_plan.connection().urlOptions.clear();
-        QCOMPARE(reportForCheck(runProbe(), u"tls"_s).status, ProbeStatus::Skipped);
+        QCOMPARE(reportForCheck(runProbe(), u"tls"_s).status, State::NotChecked);
     }
 
     void names_differing_by_case_collide_on_a_case_insensitive_server()
@@ -605,7 +604,7 @@ private slots:
         QVERIFY2(startServer({u"--lower-case-table-names=1"_s}), m_server.output().constData());
         m_plan.databases.users.name = u"RegDB"_s;
         const QList<ProbeReport> reports = runProbe();
-        QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"databases"_s});
+        QCOMPARE(checksWithStatus(reports, State::Error), QStringList{u"databases"_s});
         QVERIFY(reportForCheck(reports, u"databases"_s)
                     .summary.contains(u"RegDB and regdb are the same database"_s));
     }

@@ -91,7 +91,7 @@ private slots:
         });
         const ProbeReport report =
             test::reportForCheck(runProbe(scriptedServer.port()), u"server"_s);
-        QCOMPARE(report.status, ProbeStatus::Failed);
+        QCOMPARE(report.status, State::Error);
         QVERIFY2(report.summary.contains(words), qPrintable(report.summary));
     }
 
@@ -107,7 +107,7 @@ private slots:
         const test::HangGuard hangGuard;
         const ProbeReport report =
             test::reportForCheck(runProbe(scriptedServer.port(), 500ms), u"sign-in"_s);
-        QCOMPARE(report.status, ProbeStatus::Failed);
+        QCOMPARE(report.status, State::Error);
         QVERIFY2(report.summary.contains(u"is too slow: not finished within 0.5 s"_s),
                  qPrintable(report.summary));
     }
@@ -121,10 +121,10 @@ private slots:
         });
         const QList<ProbeReport> reports = runProbe(scriptedServer.port());
         const ProbeReport report = test::reportForCheck(reports, u"tls"_s);
-        QCOMPARE(report.status, ProbeStatus::Failed);
+        QCOMPARE(report.status, State::Error);
         QVERIFY2(report.summary.contains(u"Cannot establish an encrypted connection"_s),
                  qPrintable(report.summary));
-        QCOMPARE(test::reportForCheck(reports, u"sign-in"_s).status, ProbeStatus::Skipped);
+        QCOMPARE(test::reportForCheck(reports, u"sign-in"_s).status, State::NotChecked);
     }
 
     void session_is_not_downgraded_after_encryption_was_offered()
@@ -136,7 +136,7 @@ private slots:
             server.receive(socket);
         });
         const QList<ProbeReport> reports = runProbe(scriptedServer.port());
-        QVERIFY2(std::ranges::count(reports, ProbeStatus::Failed, &ProbeReport::status) == 1,
+        QVERIFY2(std::ranges::count(reports, State::Error, &ProbeReport::status) == 1,
                  qPrintable(test::formatReports(reports)));
         QCOMPARE(scriptedServer.receivedBytes(), QByteArray());
     }
@@ -152,9 +152,9 @@ private slots:
         });
         const test::HangGuard hangGuard;
         const QList<ProbeReport> reports = runProbe(scriptedServer.port(), 500ms);
-        QCOMPARE(test::reportForCheck(reports, u"tls"_s).status, ProbeStatus::Skipped);
+        QCOMPARE(test::reportForCheck(reports, u"tls"_s).status, State::NotChecked);
         const ProbeReport report = test::reportForCheck(reports, u"sign-in"_s);
-        QCOMPARE(report.status, ProbeStatus::Failed);
+        QCOMPARE(report.status, State::Error);
         QVERIFY2(report.summary.contains(u"is too slow: not finished within 0.5 s"_s),
                  qPrintable(report.summary));
     }
@@ -212,7 +212,7 @@ private slots:
             }
         });
         const QList<ProbeReport> reports = runProbe(scriptedServer.port());
-        QCOMPARE(test::reportForCheck(reports, u"sign-in"_s).status, ProbeStatus::Failed);
+        QCOMPARE(test::reportForCheck(reports, u"sign-in"_s).status, State::Error);
         QCOMPARE(test::printedFacts(reports, u"server"_s).value(u"authPlugin"_s).toString(),
                  u"caching_sha2_password"_s);
         const QByteArray receivedBytes = scriptedServer.receivedBytes();

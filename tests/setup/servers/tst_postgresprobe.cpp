@@ -51,7 +51,7 @@ QStringList createUserStatements(const QString &name, const QString &roleOptions
                                                                        roleOptions)};
 }
 
-QStringList checksWithStatus(const QList<ProbeReport> &reports, ProbeStatus status)
+QStringList checksWithStatus(const QList<ProbeReport> &reports, State status)
 {
     QStringList checks;
     for (const ProbeReport &report : reports) {
@@ -97,7 +97,7 @@ private slots:
         useSevenNodes();
         QVERIFY(dropDatabases());
         const QList<ProbeReport> reportsBeforeCreation = runProbe();
-        QCOMPARE(reportForCheck(reportsBeforeCreation, u"databases"_s).status, ProbeStatus::Warned);
+        QCOMPARE(reportForCheck(reportsBeforeCreation, u"databases"_s).status, State::Warning);
         QVERIFY2(reportForCheck(reportsBeforeCreation, u"databases"_s)
                      .summary.startsWith(u"11 of 11 databases are missing: "_s),
                  qPrintable(test::formatReports(reportsBeforeCreation)));
@@ -126,7 +126,7 @@ private slots:
         QVERIFY_OK(createMissingDatabases(probeInput()));
         QVERIFY_OK(createMissingTables(probeInput(), test::standInTableScripts()));
         const QList<ProbeReport> reports = runProbe();
-        QVERIFY2(checksWithStatus(reports, ProbeStatus::Passed).join(u' ') ==
+        QVERIFY2(checksWithStatus(reports, State::Passed).join(u' ') ==
                      u"server tls sign-in databases rights encoding settings connections"_s,
                  qPrintable(test::formatReports(reports)));
         QVERIFY(test::printedFacts(reports, u"tls"_s)[u"used"_s].toBool());
@@ -170,7 +170,7 @@ private slots:
                                                   : "password was not sent"_L1),
                  qPrintable(test::formatReports(reports)));
         QCOMPARE(reportForCheck(reports, u"sign-in"_s).status,
-                 isAccepted ? ProbeStatus::Passed : ProbeStatus::Skipped);
+                 isAccepted ? State::Passed : State::NotChecked);
         if (isAccepted) {
             QVERIFY_OK(createMissingDatabases(probeInput()));
             return;
@@ -184,11 +184,11 @@ private slots:
         m_plan.databases.users.url =
             u"jdbc:postgresql://127.0.0.1:%1/userdb?sslmode=verify-ca&sslrootcert=/only/on/nodes.crt"_s
                 .arg(m_server.port());
-        QCOMPARE(checksWithStatus(runProbe(), ProbeStatus::Failed), QStringList{u"tls"_s});
+        QCOMPARE(checksWithStatus(runProbe(), State::Error), QStringList{u"tls"_s});
         qputenv("DAS_SETUP_DATABASE_CA", m_server.authorityFile().toUtf8());
         const QList<ProbeReport> reports = runProbe();
         qunsetenv("DAS_SETUP_DATABASE_CA");
-        QVERIFY2(reportForCheck(reports, u"sign-in"_s).status == ProbeStatus::Passed,
+        QVERIFY2(reportForCheck(reports, u"sign-in"_s).status == State::Passed,
                  qPrintable(test::formatReports(reports)));
     }
 
@@ -235,11 +235,11 @@ private slots:
         // database.
         QTest::addColumn<QStringList>("faultStatements");
         QTest::addColumn<QString>("user");
-        QTest::addColumn<ProbeStatus>("status");
+        QTest::addColumn<State>("status");
         QTest::addColumn<QString>("check");
         QTest::addColumn<QString>("words");
-        const auto failedStatus = ProbeStatus::Failed;
-        const auto warnedStatus = ProbeStatus::Warned;
+        const auto failedStatus = State::Error;
+        const auto warnedStatus = State::Warning;
         const QStringList noStatements;
         QTest::newRow("unknown user") << noStatements << u"nobody"_s << failedStatus << u"sign-in"_s
                                       << u"wrong user or password"_s;
@@ -283,7 +283,7 @@ private slots:
         useSevenNodes();
         QVERIFY_OK(createMissingDatabases(probeInput()));
         QFETCH(const QStringList, faultStatements);
-        QFETCH(const ProbeStatus, status);
+        QFETCH(const State, status);
         QFETCH(const QString, check);
         QFETCH(const QString, words);
         for (const QString &statement : faultStatements) {
@@ -300,11 +300,10 @@ private slots:
         const QString text = test::formatReports(reports);
         // The databases have no tables, which is a warning of its own.
         QStringList expectedChecks{check};
-        if (status == ProbeStatus::Warned && check != "databases"_L1)
+        if (status == State::Warning && check != "databases"_L1)
             expectedChecks.prepend(u"databases"_s);
         QVERIFY2(checksWithStatus(reports, status) == expectedChecks, qPrintable(text));
-        QVERIFY2(status == ProbeStatus::Failed ||
-                     checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
+        QVERIFY2(status == State::Error || checksWithStatus(reports, State::Error).isEmpty(),
                  qPrintable(text));
         QVERIFY2(reportForCheck(reports, check).summary.contains(words), qPrintable(text));
         QVERIFY2(!reportForCheck(reports, check).hint.isEmpty() ||
@@ -326,7 +325,7 @@ private slots:
         QFETCH(const QString, words);
         m_secrets.insert(kDatabasePasswordName, password);
         const QList<ProbeReport> reports = runProbe();
-        QCOMPARE(checksWithStatus(reports, ProbeStatus::Failed), QStringList{u"sign-in"_s});
+        QCOMPARE(checksWithStatus(reports, State::Error), QStringList{u"sign-in"_s});
         QVERIFY2(reportForCheck(reports, u"sign-in"_s).summary.contains(words),
                  qPrintable(test::formatReports(reports)));
         QVERIFY(password.isEmpty() || !test::formatReports(reports).contains(password));
@@ -337,11 +336,11 @@ private slots:
     void driver_too_old_for_the_password_method_is_reported_data()
     {
         QTest::addColumn<QString>("jar");
-        QTest::addColumn<ProbeStatus>("status");
-        QTest::newRow("42.2") << u"postgresql-42.2.29.jar"_s << ProbeStatus::Skipped;
-        QTest::newRow("42.2 for Java 7") << u"postgresql-42.2.29.jre7.jar"_s << ProbeStatus::Failed;
-        QTest::newRow("9.4") << u"postgresql-9.4.1212.jar"_s << ProbeStatus::Failed;
-        QTest::newRow("none chosen") << QString() << ProbeStatus::Skipped;
+        QTest::addColumn<State>("status");
+        QTest::newRow("42.2") << u"postgresql-42.2.29.jar"_s << State::NotChecked;
+        QTest::newRow("42.2 for Java 7") << u"postgresql-42.2.29.jre7.jar"_s << State::Error;
+        QTest::newRow("9.4") << u"postgresql-9.4.1212.jar"_s << State::Error;
+        QTest::newRow("none chosen") << QString() << State::NotChecked;
     }
     void driver_too_old_for_the_password_method_is_reported()
     {
@@ -359,8 +358,8 @@ private slots:
         m_plan.connection().user = u"old"_s;
         m_plan.connection().driverJar = u"postgresql-9.4.1212.jar"_s;
         const QList<ProbeReport> reports = runProbe();
-        QCOMPARE(reportForCheck(reports, u"sign-in"_s).status, ProbeStatus::Passed);
-        QCOMPARE(reportForCheck(reports, u"driver"_s).status, ProbeStatus::Skipped);
+        QCOMPARE(reportForCheck(reports, u"sign-in"_s).status, State::Passed);
+        QCOMPARE(reportForCheck(reports, u"driver"_s).status, State::NotChecked);
     }
 
     void driver_jar_for_the_nodes_is_tested()
@@ -373,11 +372,11 @@ private slots:
         m_plan.connection().driverJar = jar;
         const QList<ProbeReport> reports = runProbe();
         const ProbeReport driver = reportForCheck(reports, u"driver"_s);
-        QVERIFY2(driver.status == ProbeStatus::Passed, qPrintable(test::formatReports(reports)));
+        QVERIFY2(driver.status == State::Passed, qPrintable(test::formatReports(reports)));
         QCOMPARE(driver.facts.product, u"PostgreSQL"_s);
         m_plan.connection().urlOptions = u"sslmode=disable"_s;
         const QList<ProbeReport> reportsWithoutTls = runProbe();
-        QVERIFY2(checksWithStatus(reportsWithoutTls, ProbeStatus::Passed).contains(u"driver"_s),
+        QVERIFY2(checksWithStatus(reportsWithoutTls, State::Passed).contains(u"driver"_s),
                  qPrintable(test::formatReports(reportsWithoutTls)));
 
         m_plan.connection().driverClass = u"org.postgresql.Nowhere"_s;
@@ -399,8 +398,8 @@ private slots:
         changeDatabaseType(server, *databaseTypeOfUrl(u"jdbc:oracle:"_s));
         server.port = m_server.port();
         const QList<ProbeReport> reportsWithoutJar = runProbe();
-        QCOMPARE(reportForCheck(reportsWithoutJar, u"server"_s).status, ProbeStatus::Passed);
-        QCOMPARE(reportForCheck(reportsWithoutJar, u"sign-in"_s).status, ProbeStatus::Skipped);
+        QCOMPARE(reportForCheck(reportsWithoutJar, u"server"_s).status, State::Passed);
+        QCOMPARE(reportForCheck(reportsWithoutJar, u"sign-in"_s).status, State::NotChecked);
         server.url = u"jdbc:postgresql://127.0.0.1:%1/postgres"_s.arg(m_server.port());
         server.driverClass = u"org.postgresql.Driver"_s;
         server.driverJar = u"/usr/share/java/postgresql.jar"_s;
@@ -408,7 +407,7 @@ private slots:
         m_plan.databases = {};
         m_plan.databases.users.user = u"das"_s;
         const QList<ProbeReport> reportsWithJar = runProbe();
-        QVERIFY2(checksWithStatus(reportsWithJar, ProbeStatus::Passed).size() == 3,
+        QVERIFY2(checksWithStatus(reportsWithJar, State::Passed).size() == 3,
                  qPrintable(test::formatReports(reportsWithJar)));
         m_secrets.insert(kDatabasePasswordName, u"wrong"_s);
         const QList<ProbeReport> wrongPasswordReports = runProbe();
@@ -431,14 +430,13 @@ private slots:
 
         // Without the driver, the test knows only that the port is open.
         const QList<ProbeReport> reportsWithoutJar = runProbe();
-        QCOMPARE(checksWithStatus(reportsWithoutJar, ProbeStatus::Passed),
-                 QStringList{u"server"_s});
+        QCOMPARE(checksWithStatus(reportsWithoutJar, State::Passed), QStringList{u"server"_s});
         const Readiness untested = readinessAfter(reportsWithoutJar);
-        QCOMPARE(untested.rows.first().state(), ReadinessRow::State::NotChecked);
+        QCOMPARE(untested.rows.first().state(), State::NotChecked);
         QCOMPARE(untested.rows.first().description(),
                  u"The connection and its password were not tested."_s);
         const QString card = boxIdForPlanKey(reportsWithoutJar.first().where, m_plan);
-        QCOMPARE(untested.drawing.elements[card].mark, StatusMark::Unknown);
+        QCOMPARE(untested.drawing.elements[card].mark, State::NotChecked);
 
         server.url = u"jdbc:postgresql://127.0.0.1:%1/{database}"_s.arg(m_server.port());
         server.driverClass = u"org.postgresql.Driver"_s;
@@ -451,26 +449,26 @@ private slots:
                      .summary.startsWith(u"postgresql.jar connects to postgres on PostgreSQL "_s),
                  qPrintable(test::formatReports(reports)));
         const ProbeReport databases = reportForCheck(reports, u"databases"_s);
-        QCOMPARE(databases.status, ProbeStatus::Skipped);
+        QCOMPARE(databases.status, State::NotChecked);
         QCOMPARE(databases.summary,
                  u"DAS Setup does not check the tables and privileges on SQL Server"_s);
         const ReadinessRow signedIn = readinessAfter(reports).rows.first();
-        QCOMPARE(signedIn.state(), ReadinessRow::State::NotChecked);
+        QCOMPARE(signedIn.state(), State::NotChecked);
         QCOMPARE(signedIn.description(),
                  u"The password is right, but the databases were not checked."_s);
 
         m_secrets.insert(kDatabasePasswordName, u"wrong"_s);
-        QCOMPARE(readinessAfter(runProbe()).rows.first().state(), ReadinessRow::State::Failing);
+        QCOMPARE(readinessAfter(runProbe()).rows.first().state(), State::Error);
     }
 
     void server_too_old_for_the_product_is_reported_data()
     {
         QTest::addColumn<QString>("product");
         QTest::addColumn<int>("version");
-        QTest::addColumn<ProbeStatus>("status");
-        QTest::newRow("3.1.0 on 9.4") << u"wso2das-3.1.0"_s << 90426 << ProbeStatus::Warned;
-        QTest::newRow("3.1.0 on 9.5") << u"wso2das-3.1.0"_s << 90500 << ProbeStatus::Passed;
-        QTest::newRow("3.0.0 on 9.4") << u"wso2das-3.0.0"_s << 90426 << ProbeStatus::Passed;
+        QTest::addColumn<State>("status");
+        QTest::newRow("3.1.0 on 9.4") << u"wso2das-3.1.0"_s << 90426 << State::Warning;
+        QTest::newRow("3.1.0 on 9.5") << u"wso2das-3.1.0"_s << 90500 << State::Passed;
+        QTest::newRow("3.0.0 on 9.4") << u"wso2das-3.0.0"_s << 90426 << State::Passed;
     }
     void server_too_old_for_the_product_is_reported()
     {
@@ -492,7 +490,7 @@ private slots:
             datasource.database = name;
             datasource.user = u"das"_s;
         }
-        QCOMPARE(checkPrivileges(server).status, ProbeStatus::Skipped);
+        QCOMPARE(checkPrivileges(server).status, State::NotChecked);
         const PostgresSchema usableSchema{
             .name = u"public"_s, .exists = true, .canCreateTables = true};
         server.datasources[0].inspectedSchema = usableSchema;
@@ -514,7 +512,7 @@ private slots:
         QCOMPARE(missingSchemaReport.summary, u"metrics has no schema numbers for das"_s);
         QVERIFY(missingSchemaReport.hint.endsWith(
             u"CREATE SCHEMA \"numbers\" AUTHORIZATION \"das\""_s));
-        QCOMPARE(existingSchemaReport.status, ProbeStatus::Passed);
+        QCOMPARE(existingSchemaReport.status, State::Passed);
     }
 
     void each_database_is_tested_with_its_own_user()
@@ -540,10 +538,9 @@ private slots:
         QVERIFY2(reportForCheck(missingPrivilegeReports, u"rights"_s)
                      .summary.contains(u"reg cannot create tables"_s),
                  qPrintable(test::formatReports(missingPrivilegeReports)));
-        QVERIFY2(checksWithStatus(reportsAfterGrant, ProbeStatus::Failed).isEmpty(),
+        QVERIFY2(checksWithStatus(reportsAfterGrant, State::Error).isEmpty(),
                  qPrintable(test::formatReports(reportsAfterGrant)));
-        QCOMPARE(checksWithStatus(wrongPasswordReports, ProbeStatus::Failed),
-                 QStringList{u"sign-in"_s});
+        QCOMPARE(checksWithStatus(wrongPasswordReports, State::Error), QStringList{u"sign-in"_s});
         QVERIFY(reportForCheck(wrongPasswordReports, u"sign-in"_s)
                     .summary.contains(u"Access denied for reg"_s));
         QCOMPARE(test::printedFacts(wrongPasswordReports, u"databases"_s).value(u"missing"_s),
@@ -558,7 +555,7 @@ private slots:
         QVERIFY_OK(createdDatabases);
         QVERIFY(createdDatabases->contains(nameWithSpecialCharacters));
         const QList<ProbeReport> reports = runProbe();
-        QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed).isEmpty(),
+        QVERIFY2(checksWithStatus(reports, State::Error).isEmpty(),
                  qPrintable(test::formatReports(reports)));
         QVERIFY(!m_server.run({u"DROP DATABASE "_s + quoteSqlName(nameWithSpecialCharacters)})
                      .isEmpty());
@@ -619,7 +616,7 @@ private slots:
         m_plan.connection().urlOptions = u"sslmode=disable"_s;
         const test::HangGuard hangGuard;
         const QList<ProbeReport> reports = runProbe(700ms);
-        QVERIFY2(checksWithStatus(reports, ProbeStatus::Failed) == QStringList{check},
+        QVERIFY2(checksWithStatus(reports, State::Error) == QStringList{check},
                  qPrintable(test::formatReports(reports)));
         QVERIFY2(reportForCheck(reports, check).summary.contains(words),
                  qPrintable(test::formatReports(reports)));

@@ -126,7 +126,7 @@ private slots:
             const QList<ProbeReport> reports = futures[i].results();
             const QString text = test::formatReports(reports);
             QCOMPARE(reports.size(), tasks[i].checks.size());
-            QVERIFY2(std::ranges::count(reports, ProbeStatus::Failed, &ProbeReport::status) == 1,
+            QVERIFY2(std::ranges::count(reports, State::Error, &ProbeReport::status) == 1,
                      qPrintable(text));
             QVERIFY2(std::ranges::any_of(acceptableErrorTexts(fault),
                                          [&](const QString &expectedText) {
@@ -136,7 +136,7 @@ private slots:
                      qPrintable(text));
             QVERIFY2(!text.contains(u"s3cret"_s), qPrintable(text));
             const auto failedReport =
-                std::ranges::find(reports, ProbeStatus::Failed, &ProbeReport::status);
+                std::ranges::find(reports, State::Error, &ProbeReport::status);
             QVERIFY2(!failedReport->hint.isEmpty(), qPrintable(text));
         }
     }

@@ -54,7 +54,7 @@ QString summarizeChecks(const QList<ProbeReport> &reports)
 {
     QStringList checkOutcomes;
     for (const ProbeReport &report : reports) {
-        if (report.status != ProbeStatus::Skipped && report.check != CheckId::Clock)
+        if (report.status != State::NotChecked && report.check != CheckId::Clock)
             checkOutcomes.append(checkName(report.check) + u' ' + probeStatusName(report.status));
     }
     return checkOutcomes.join(", "_L1);
@@ -63,13 +63,13 @@ QString summarizeChecks(const QList<ProbeReport> &reports)
 QString summaryOfFailedCheck(const QList<ProbeReport> &reports)
 {
     for (const ProbeReport &report : reports) {
-        if (report.status == ProbeStatus::Failed)
+        if (report.status == State::Error)
             return report.summary;
     }
     return {};
 }
 
-qsizetype countWithStatus(const QList<ProbeReport> &reports, ProbeStatus status)
+qsizetype countWithStatus(const QList<ProbeReport> &reports, State status)
 {
     return std::ranges::count(reports, status, &ProbeReport::status);
 }
@@ -155,9 +155,9 @@ private slots:
         for (const QString &url :
              {m_servers->svnUrl(u"open"_s), m_servers->anonymousHttpUrl(u"open"_s)}) {
             const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url, {}, {}));
-            QVERIFY2(countWithStatus(reports, ProbeStatus::Failed) == 0,
+            QVERIFY2(countWithStatus(reports, State::Error) == 0,
                      qPrintable(test::formatReports(reports)));
-            QCOMPARE(test::reportForCheck(reports, u"commit"_s).status, ProbeStatus::Passed);
+            QCOMPARE(test::reportForCheck(reports, u"commit"_s).status, State::Passed);
         }
     }
 
@@ -165,7 +165,7 @@ private slots:
     {
         const QList<ProbeReport> reports =
             test::runProbeTask(svnTaskFor(m_servers->httpUrl(u"repo"_s)));
-        QCOMPARE(test::reportForCheck(reports, u"clock"_s).status, ProbeStatus::Passed);
+        QCOMPARE(test::reportForCheck(reports, u"clock"_s).status, State::Passed);
         QVERIFY(test::printedFacts(reports, u"version"_s)
                     .value("version"_L1)
                     .toString()
@@ -224,9 +224,8 @@ private slots:
         QFETCH(const QString, words);
         const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url, user, password));
         const QByteArray text = test::formatReports(reports).toUtf8();
-        QVERIFY2(countWithStatus(reports, ProbeStatus::Failed) == 1, text.constData());
-        QVERIFY2(test::reportForCheck(reports, check).status == ProbeStatus::Failed,
-                 text.constData());
+        QVERIFY2(countWithStatus(reports, State::Error) == 1, text.constData());
+        QVERIFY2(test::reportForCheck(reports, check).status == State::Error, text.constData());
         QVERIFY2(summaryOfFailedCheck(reports).contains(words), text.constData());
         QVERIFY(!test::reportForCheck(reports, check).hint.isEmpty());
         QVERIFY(!text.contains("s3cret"));
@@ -307,7 +306,7 @@ private slots:
         const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url), 600ms);
         QVERIFY2(summaryOfFailedCheck(reports).contains(words),
                  qPrintable(test::formatReports(reports)));
-        QCOMPARE(countWithStatus(reports, ProbeStatus::Failed), 1);
+        QCOMPARE(countWithStatus(reports, State::Error), 1);
     }
 
     /// The fake server offers only plain-text authentication. libsvn would then send the password
@@ -324,7 +323,7 @@ private slots:
         const QList<ProbeReport> reports =
             test::runProbeTask(svnTaskFor(u"svn://127.0.0.1:%1/repo"_s.arg(scriptedServer.port())));
         const ProbeReport report = test::reportForCheck(reports, u"sign-in"_s);
-        QCOMPARE(report.status, ProbeStatus::Failed);
+        QCOMPARE(report.status, State::Error);
         QVERIFY2(report.summary.contains(u"unencrypted password. It was not sent"_s),
                  qPrintable(test::formatReports(reports)));
         const QByteArray receivedBytes = scriptedServer.receivedBytes();
@@ -355,7 +354,7 @@ private slots:
         });
         const QList<ProbeReport> reports = test::runProbeTask(
             svnTaskFor(u"http://127.0.0.1:%1/repo"_s.arg(scriptedServer.port())), 5s);
-        QCOMPARE(countWithStatus(reports, ProbeStatus::Failed), 1);
+        QCOMPARE(countWithStatus(reports, State::Error), 1);
         QTEST(scriptedServer.receivedBytes().contains("Authorization: Basic"), "isSent");
     }
 
@@ -387,7 +386,7 @@ private slots:
         if (bytes == 150)
             QVERIFY2(!summarizeChecks(reports).contains(u"certificate passed"_s),
                      qPrintable(test::formatReports(reports)));
-        QVERIFY2(countWithStatus(reports, ProbeStatus::Failed) == 1 ||
+        QVERIFY2(countWithStatus(reports, State::Error) == 1 ||
                      summarizeChecks(reports).contains(u"commit passed"_s),
                  qPrintable(test::formatReports(reports)));
     }
@@ -447,8 +446,7 @@ private slots:
                                         ? m_servers->svnUrl(u"repo/das"_s)
                                         : m_servers->httpsUrl(SvnServers::Valid, u"repo/das"_s);
                 const QList<ProbeReport> reports = test::runProbeTask(svnTaskFor(url));
-                passedCount +=
-                    test::reportForCheck(reports, u"commit"_s).status == ProbeStatus::Passed;
+                passedCount += test::reportForCheck(reports, u"commit"_s).status == State::Passed;
             });
         }
         for (std::thread &thread : threads)

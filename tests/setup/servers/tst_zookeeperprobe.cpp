@@ -78,7 +78,7 @@ private slots:
             m_quorumHosts.append(member.host());
         }
         for (const QString &host : std::as_const(m_quorumHosts))
-            QVERIFY2(waitForStatus(host, ProbeStatus::Passed), qPrintable(host));
+            QVERIFY2(waitForStatus(host, State::Passed), qPrintable(host));
     }
 
     void each_member_of_a_healthy_quorum_passes()
@@ -115,7 +115,7 @@ private slots:
         ::close(originalStderr);
         file.seek(0);
         QCOMPARE(file.readAll(), QByteArray());
-        QCOMPARE(reports.first().status, ProbeStatus::Passed);
+        QCOMPARE(reports.first().status, State::Passed);
     }
 
     void only_the_hanging_quorum_member_fails_its_test()
@@ -123,9 +123,8 @@ private slots:
         m_members.front().freeze();
         const QList<ProbeTask> tasks = zooKeeperTasksFor(m_quorumHosts, m_port);
         const QList<ProbeReport> hangingMemberReports = test::runProbeTask(tasks.first(), 800ms);
-        const bool areOtherMembersHealthy =
-            waitForStatus(m_quorumHosts.at(1), ProbeStatus::Passed) &&
-            waitForStatus(m_quorumHosts.at(2), ProbeStatus::Passed);
+        const bool areOtherMembersHealthy = waitForStatus(m_quorumHosts.at(1), State::Passed) &&
+                                            waitForStatus(m_quorumHosts.at(2), State::Passed);
         m_members.front().thaw();
         QCOMPARE(summarizeStatuses(hangingMemberReports), u"failed skipped skipped"_s);
         QVERIFY2(hangingMemberReports.first().summary.contains(u"does not respond within 0.8 s"_s),
@@ -133,7 +132,7 @@ private slots:
         QVERIFY2(hangingMemberReports.first().hint.contains(u"2 of its 3 servers"_s),
                  qPrintable(hangingMemberReports.first().hint));
         QVERIFY(areOtherMembersHealthy);
-        QVERIFY(waitForStatus(m_quorumHosts.first(), ProbeStatus::Passed));
+        QVERIFY(waitForStatus(m_quorumHosts.first(), State::Passed));
     }
 
     void session_times_out_when_its_server_hangs()
@@ -152,7 +151,7 @@ private slots:
         m_members.front().thaw();
         // Closing must not wait for the server's reply, for which libzookeeper allows 1.5 s.
         QCOMPARE_LT(closeDurationMs, 1500);
-        QVERIFY(waitForStatus(m_quorumHosts.first(), ProbeStatus::Passed));
+        QVERIFY(waitForStatus(m_quorumHosts.first(), State::Passed));
     }
 
     void only_the_stopped_quorum_member_fails_its_test()
@@ -162,15 +161,15 @@ private slots:
             test::runProbeTask(zooKeeperTasksFor(m_quorumHosts, m_port).first());
         QCOMPARE(summarizeStatuses(stoppedMemberReports), u"failed skipped skipped"_s);
         QVERIFY(stoppedMemberReports.first().summary.contains(u"refuses the connection"_s));
-        QVERIFY(waitForStatus(m_quorumHosts.at(1), ProbeStatus::Passed));
-        QVERIFY(waitForStatus(m_quorumHosts.at(2), ProbeStatus::Passed));
+        QVERIFY(waitForStatus(m_quorumHosts.at(1), State::Passed));
+        QVERIFY(waitForStatus(m_quorumHosts.at(2), State::Passed));
     }
 
     void last_remaining_member_reports_no_quorum()
     {
         m_members.front().kill();
         m_members.back().kill();
-        QVERIFY(waitForStatus(m_quorumHosts.at(1), ProbeStatus::Failed));
+        QVERIFY(waitForStatus(m_quorumHosts.at(1), State::Error));
         const QList<ProbeReport> lastMemberReports =
             test::runProbeTask(zooKeeperTasksFor(m_quorumHosts, m_port).at(1));
         QCOMPARE(summarizeStatuses(lastMemberReports), u"failed skipped skipped"_s);
@@ -183,7 +182,7 @@ private slots:
         const int port = test::findFreePort();
         ZooKeeperServer server;
         QVERIFY2(server.start({1, port, {}, 0}), server.output().constData());
-        QVERIFY(waitForStatus(u"127.0.0.1"_s, ProbeStatus::Passed, port));
+        QVERIFY(waitForStatus(u"127.0.0.1"_s, State::Passed, port));
         const QList<ProbeReport> standaloneReports =
             test::runProbeTask(zooKeeperTasksFor({u"127.0.0.1"_s}, port).first());
         QCOMPARE(summarizeStatuses(standaloneReports), u"passed passed passed"_s);
@@ -228,7 +227,7 @@ private slots:
 private:
     /// Waits until the first check of the ZooKeeper server on `host` has `status`, because a leader
     /// election takes some time. Returns false after 30 seconds.
-    bool waitForStatus(const QString &host, ProbeStatus status, int port = 0) const
+    bool waitForStatus(const QString &host, State status, int port = 0) const
     {
         const ProbeTask task = zooKeeperTasksFor({host}, port == 0 ? m_port : port).first();
         return QTest::qWaitFor(

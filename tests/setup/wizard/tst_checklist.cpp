@@ -16,8 +16,6 @@ namespace das::tst_checklist {
 
 namespace {
 
-using State = CheckRow::State;
-
 CheckRow passedRow(const QString &id)
 {
     return {.id = id, .state = State::Passed, .title = id + u" responds"_s};

@@ -37,10 +37,10 @@ using test::ResultSemaphore;
 
 namespace {
 
-constexpr auto Passed = ProbeStatus::Passed;
-constexpr auto Warned = ProbeStatus::Warned;
-constexpr auto Failed = ProbeStatus::Failed;
-constexpr auto Skipped = ProbeStatus::Skipped;
+constexpr auto Passed = State::Passed;
+constexpr auto Warned = State::Warning;
+constexpr auto Failed = State::Error;
+constexpr auto Skipped = State::NotChecked;
 
 const QString kTestButtonName = u"testConnectionButton"_s;
 const QString kStatusLabelName = u"testConnectionStatus"_s;

@@ -15,10 +15,10 @@ using test::fakeConnectionTest;
 
 namespace {
 
-constexpr auto Passed = ProbeStatus::Passed;
-constexpr auto Warned = ProbeStatus::Warned;
-constexpr auto Failed = ProbeStatus::Failed;
-constexpr auto Skipped = ProbeStatus::Skipped;
+constexpr auto Passed = State::Passed;
+constexpr auto Warned = State::Warning;
+constexpr auto Failed = State::Error;
+constexpr auto Skipped = State::NotChecked;
 
 ProbeTask fakeMysqlTest(const QList<FakeCheckResult> &checkResults)
 {
@@ -33,7 +33,7 @@ ProbeTask fakeZooKeeperTest(const QString &host, const QList<FakeCheckResult> &c
 }
 
 ConnectionTest createConnectionTest(const ProbeTask &task, ConnectionTestState state,
-                                    const QList<ProbeStatus> &statuses)
+                                    const QList<State> &statuses)
 {
     ConnectionTest test{task, state, false, {}};
     for (qsizetype i = 0; i < statuses.size(); ++i) {
@@ -59,7 +59,7 @@ QStringList formatRows(const QList<ConnectionTest> &tests)
         rows.append(problemRow(problem));
     QStringList lines;
     for (const CheckRow &row : rows + progressRows(tests))
-        lines.append(checkIconName(row.state) + u'|' + row.title);
+        lines.append(stateIconName(row.state) + u'|' + row.title);
     return lines;
 }
 
@@ -72,9 +72,9 @@ private slots:
     void single_server_has_rows_for_its_major_checks_and_its_problems_data()
     {
         QTest::addColumn<ConnectionTestState>("state");
-        QTest::addColumn<QList<ProbeStatus>>("statuses");
+        QTest::addColumn<QList<State>>("statuses");
         QTest::addColumn<QStringList>("rows");
-        QTest::newRow("untested") << ConnectionTestState::Untested << QList<ProbeStatus>()
+        QTest::newRow("untested") << ConnectionTestState::Untested << QList<State>()
                                   << QStringList();
         QTest::newRow("running") << ConnectionTestState::Running << QList{Passed}
                                  << QStringList{u"ok|found 0"_s, u"running|Databases: testing"_s};
@@ -88,7 +88,7 @@ private slots:
     void single_server_has_rows_for_its_major_checks_and_its_problems()
     {
         QFETCH(const ConnectionTestState, state);
-        QFETCH(const QList<ProbeStatus>, statuses);
+        QFETCH(const QList<State>, statuses);
         const ProbeTask task =
             fakeMysqlTest({{CheckId::Server}, {CheckId::SignIn}, {CheckId::Settings}});
         QTEST(formatRows({createConnectionTest(task, state, statuses)}), "rows");
@@ -124,7 +124,7 @@ private slots:
         test.reports[1].facts.isEncrypted = false;
         const QList<CheckRow> rows = progressRows({test});
         QCOMPARE(rows.size(), 2);
-        QCOMPARE(rows.last().state, CheckRow::State::Hint);
+        QCOMPARE(rows.last().state, State::Hint);
         QCOMPARE(rows.last().title, u"found 1"_s);
     }
 

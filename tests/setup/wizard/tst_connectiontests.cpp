@@ -42,12 +42,12 @@ struct ConnectionTestsFixture {
             QList<ProbeTask> tasks{fakeConnectionTest(
                 u"databases"_s, input.plan.connection().host + u":3306"_s,
                 u"connections/main/host"_s,
-                {{CheckId::Server, ProbeStatus::Passed}, {CheckId::SignIn, signInStatus}},
+                {{CheckId::Server, State::Passed}, {CheckId::SignIn, signInStatus}},
                 resultSemaphore)};
             for (const QString &host : input.plan.eventStore.zookeeperQuorum)
                 tasks.append(fakeConnectionTest(u"zookeeper"_s, host + u":2181"_s,
                                                 u"eventStore/zookeeperQuorum"_s,
-                                                {{CheckId::Session, ProbeStatus::Passed}}));
+                                                {{CheckId::Session, State::Passed}}));
             return tasks;
         });
     }
@@ -62,7 +62,7 @@ struct ConnectionTestsFixture {
     }
 
     ResultSemaphore resultSemaphore;
-    ProbeStatus signInStatus = ProbeStatus::Passed;
+    State signInStatus = State::Passed;
     PlanSession session;
 };
 
@@ -121,17 +121,17 @@ private slots:
 
     void failure_and_warning_counts_follow_the_test_results_data()
     {
-        QTest::addColumn<ProbeStatus>("status");
+        QTest::addColumn<State>("status");
         QTest::addColumn<int>("notProved");
         QTest::addColumn<int>("failed");
         QTest::addColumn<int>("warned");
-        QTest::newRow("success counts as passed") << ProbeStatus::Passed << 0 << 0 << 0;
-        QTest::newRow("warning counts as passed") << ProbeStatus::Warned << 0 << 0 << 1;
-        QTest::newRow("failure counts as not passed") << ProbeStatus::Failed << 1 << 1 << 0;
+        QTest::newRow("success counts as passed") << State::Passed << 0 << 0 << 0;
+        QTest::newRow("warning counts as passed") << State::Warning << 0 << 0 << 1;
+        QTest::newRow("failure counts as not passed") << State::Error << 1 << 1 << 0;
     }
     void failure_and_warning_counts_follow_the_test_results()
     {
-        QFETCH(const ProbeStatus, status);
+        QFETCH(const State, status);
         ConnectionTestsFixture fixture;
         fixture.signInStatus = status;
         fixture.installFakeConnectionTests();
@@ -194,13 +194,13 @@ private slots:
 
     void result_of_other_values_is_not_shown_data()
     {
-        QTest::addColumn<ProbeStatus>("status");
-        QTest::newRow("warning") << ProbeStatus::Warned;
-        QTest::newRow("failure") << ProbeStatus::Failed;
+        QTest::addColumn<State>("status");
+        QTest::newRow("warning") << State::Warning;
+        QTest::newRow("failure") << State::Error;
     }
     void result_of_other_values_is_not_shown()
     {
-        QFETCH(const ProbeStatus, status);
+        QFETCH(const State, status);
         ConnectionTestsFixture fixture;
         const qsizetype planIssueCount = fixture.session.allIssues().size();
         fixture.signInStatus = status;
@@ -233,7 +233,7 @@ private slots:
     void refused_password_is_tried_again_only_on_request()
     {
         ConnectionTestsFixture fixture;
-        fixture.signInStatus = ProbeStatus::Failed;
+        fixture.signInStatus = State::Error;
         fixture.runTests();
         fixture.tests().startMissing();
         fixture.session.finishPasswordEntry(kDatabasePasswordName);
@@ -247,7 +247,7 @@ private slots:
     void password_is_not_sent_again_before_its_verdict()
     {
         ConnectionTestsFixture fixture;
-        fixture.signInStatus = ProbeStatus::Failed;
+        fixture.signInStatus = State::Error;
         fixture.pauseFakeTestsAfterChecks(1);
         fixture.tests().start({u"databases"_s});
         QTRY_COMPARE(fixture.resultSemaphore->available(), 0);
@@ -262,10 +262,10 @@ private slots:
     void password_that_works_again_is_sent_by_itself_again()
     {
         ConnectionTestsFixture fixture;
-        fixture.signInStatus = ProbeStatus::Failed;
+        fixture.signInStatus = State::Error;
         fixture.runTests();
         QVERIFY(!fixture.tests().maySignInByItself(u"databases"_s));
-        fixture.signInStatus = ProbeStatus::Passed;
+        fixture.signInStatus = State::Passed;
         fixture.runTests();
         QVERIFY(fixture.tests().maySignInByItself(u"databases"_s));
     }
@@ -297,7 +297,7 @@ private slots:
     void test_whose_sign_in_was_skipped_has_not_passed()
     {
         ConnectionTestsFixture fixture;
-        fixture.signInStatus = ProbeStatus::Skipped;
+        fixture.signInStatus = State::NotChecked;
         fixture.runTests();
         QCOMPARE(fixture.counts({u"databases"_s}).untestedOrFailedCount, 1);
     }
@@ -313,7 +313,7 @@ private slots:
         };
         fixture.pauseFakeTestsAfterChecks(2);
         fixture.runTests({u"databases"_s});
-        fixture.signInStatus = ProbeStatus::Failed;
+        fixture.signInStatus = State::Error;
         chooseDriver(u"/jars/mysql-connector-java-5.1.48.jar"_s);
         QTRY_COMPARE(fixture.counts().runningCount, 1);
         fixture.resultSemaphore->release(2);
@@ -357,7 +357,7 @@ private slots:
             return QList<ProbeTask>{
                 fakeConnectionTest(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{CheckId::Names}}),
                 fakeConnectionTest(u"hosts"_s, u"b"_s, u"nodes/1/ip"_s,
-                                   {{CheckId::Names, ProbeStatus::Failed}})};
+                                   {{CheckId::Names, State::Error}})};
         });
         QCOMPARE(fixture.counts().untestedOrFailedCount, 0);
         fixture.runTests();

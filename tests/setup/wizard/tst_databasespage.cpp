@@ -521,7 +521,7 @@ void TestDatabasesPage::test_result_shows_the_state_of_each_database()
     tests.setTaskFactory([facts](const ProbeInput &) {
         return QList<ProbeTask>{test::fakeConnectionTest(
             kDatabaseProbeName, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
-            {{CheckId::Databases, ProbeStatus::Warned, u"1 is missing"_s, {}, facts}})};
+            {{CheckId::Databases, State::Warning, u"1 is missing"_s, {}, facts}})};
     });
     QVERIFY(!fixture.find<QAbstractButton>("createDatabasesButton")->isEnabled());
     QCOMPARE(columnTexts(fixture, Column::StateColumn).first(), u"Not tested"_s);
@@ -551,7 +551,7 @@ void TestDatabasesPage::hint_names_the_script_for_tables_that_the_page_cannot_cr
     tests.setTaskFactory([facts](const ProbeInput &) {
         return QList<ProbeTask>{test::fakeConnectionTest(
             kDatabaseProbeName, u"192.0.2.53:1433"_s, u"connections/main/host"_s,
-            {{CheckId::Databases, ProbeStatus::Passed, u"All exist"_s, {}, facts}})};
+            {{CheckId::Databases, State::Passed, u"All exist"_s, {}, facts}})};
     });
     fixture.session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});
     tests.start();
@@ -567,7 +567,7 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
     tests.setTaskFactory([](const ProbeInput &) {
         return QList<ProbeTask>{test::fakeConnectionTest(
             kDatabaseProbeName, u"10.20.0.10:3306"_s, u"connections/main/host"_s,
-            {{CheckId::Server, ProbeStatus::Failed}, {CheckId::Databases, ProbeStatus::Skipped}})};
+            {{CheckId::Server, State::Error}, {CheckId::Databases, State::NotChecked}})};
     });
     fixture.session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});
     tests.start();
@@ -585,7 +585,7 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
     // count as incomplete until a new test passes.
     fixture.session.update(u"port"_s, [](ClusterPlan &plan) { ++plan.connection().port; });
     QVERIFY(tests.counts().isStale);
-    QTRY_COMPARE(fixture.page->status().state, StepState::NotVisited);
+    QTRY_COMPARE(fixture.page->status().state, State::NotChecked);
 }
 
 void TestDatabasesPage::connection_without_a_host_is_incomplete()
@@ -595,7 +595,7 @@ void TestDatabasesPage::connection_without_a_host_is_incomplete()
     fixture.click("advancedButton");
     fixture.click("addConnectionButton");
     QCOMPARE(fixture.page->status().summary, u"The MySQL host is missing"_s);
-    QCOMPARE(fixture.page->status().state, StepState::NotVisited);
+    QCOMPARE(fixture.page->status().state, State::NotChecked);
     fixture.fill("mysqlHostEdit", u"db2"_s);
     QCOMPARE(fixture.page->status().summary, u"Not tested"_s);
 }

@@ -247,8 +247,7 @@ private slots:
             const bool isRight = input.secrets.value(kSvnPasswordName) == "svn-pass"_L1;
             return QList{test::fakeConnectionTest(
                 u"svn"_s, u"svn"_s, u"deploymentSync/url"_s,
-                {{CheckId::SignIn, isRight ? ProbeStatus::Passed : ProbeStatus::Failed,
-                  u"Access denied"_s}})};
+                {{CheckId::SignIn, isRight ? State::Passed : State::Error, u"Access denied"_s}})};
         });
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));
         fixture.driver.fill(u"writeDatabasePasswordEdit"_s, u"mysql-pass"_s);

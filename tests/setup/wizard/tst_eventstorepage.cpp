@@ -152,18 +152,18 @@ void TestEventStorePage::typing_changes_the_plan()
 void TestEventStorePage::hosts_table_is_hidden_until_a_name_needs_it_data()
 {
     QTest::addColumn<QString>("quorum");
-    QTest::addColumn<ProbeStatus>("status");
+    QTest::addColumn<State>("status");
     QTest::addColumn<bool>("isShown");
-    QTest::newRow("name in DNS") << u"zk.example.com"_s << ProbeStatus::Passed << false;
-    QTest::newRow("address that is down") << u"192.0.2.9"_s << ProbeStatus::Failed << false;
-    QTest::newRow("name that leads nowhere") << u"zk.example.com"_s << ProbeStatus::Failed << true;
-    QTest::newRow("short name") << u"zk"_s << ProbeStatus::Passed << true;
+    QTest::newRow("name in DNS") << u"zk.example.com"_s << State::Passed << false;
+    QTest::newRow("address that is down") << u"192.0.2.9"_s << State::Error << false;
+    QTest::newRow("name that leads nowhere") << u"zk.example.com"_s << State::Error << true;
+    QTest::newRow("short name") << u"zk"_s << State::Passed << true;
 }
 
 void TestEventStorePage::hosts_table_is_hidden_until_a_name_needs_it()
 {
     QFETCH(const QString, quorum);
-    QFETCH(const ProbeStatus, status);
+    QFETCH(const State, status);
     ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
     plan.hosts.clear();
     test::WizardDriver driver(plan);

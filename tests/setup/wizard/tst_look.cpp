@@ -107,7 +107,7 @@ private slots:
         auto *column = new QVBoxLayout(&window);
         auto *button = new QPushButton(u"Deploy"_s);
         auto *list = new CheckList(u"list"_s, {}, CheckList::Appearance::Framed);
-        list->setRows({{u"row"_s, CheckRow::State::Passed, u"HBase responds"_s}});
+        list->setRows({{u"row"_s, State::Passed, u"HBase responds"_s}});
         column->addWidget(button);
         column->addWidget(list);
         window.show();

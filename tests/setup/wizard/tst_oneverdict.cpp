@@ -38,7 +38,7 @@ QStringList verdictsOfRows(const QList<CheckRow> &rows)
 {
     QStringList verdicts;
     for (const CheckRow &row : rows)
-        verdicts.append(row.icon.isEmpty() ? checkIconName(row.state) : row.icon);
+        verdicts.append(row.icon.isEmpty() ? stateIconName(row.state) : row.icon);
     return verdicts;
 }
 
@@ -87,28 +87,28 @@ const QList<ServiceStep> kSteps{
 /// Returns the results of a test in the situation `name`.
 QList<test::FakeCheckResult> resultsFor(const QString &name, const ProbeTask &task)
 {
-    using enum ProbeStatus;
+    using enum State;
     test::FakeCheckResult server{CheckId::Server, Passed, u"It responds"_s};
     test::FakeCheckResult signIn{CheckId::SignIn, Passed, u"Signed in"_s};
     test::FakeCheckResult databases{CheckId::Databases, Passed, u"All exist"_s};
     const DatabaseInventory oneMissing{.missing = {u"regdb"_s}};
     if (name == "warning"_L1)
-        server = {CheckId::Server, Warned, u"It is old"_s};
+        server = {CheckId::Server, Warning, u"It is old"_s};
     else if (name == "failed"_L1)
-        return {{CheckId::Server, Failed, u"It is down"_s}};
+        return {{CheckId::Server, Error, u"It is down"_s}};
     else if (name == "refused"_L1)
-        return {server, {CheckId::SignIn, Failed, u"Access denied"_s}};
+        return {server, {CheckId::SignIn, Error, u"Access denied"_s}};
     else if (name == "partly tested"_L1)
-        databases = {CheckId::Databases, Skipped, u"They were not checked"_s};
+        databases = {CheckId::Databases, NotChecked, u"They were not checked"_s};
     else if (name == "not ready"_L1)
         databases = {CheckId::Databases,
-                     Warned,
+                     Warning,
                      u"1 is missing"_s,
                      {},
                      {.databases = oneMissing, .fix = SuggestedFix::CreateDatabases}};
     else if (name == "needs an administrator"_L1)
         databases = {CheckId::Databases,
-                     Failed,
+                     Error,
                      u"1 is missing"_s,
                      u"Run the SQL"_s,
                      {.databases = oneMissing, .fix = SuggestedFix::RunSql}};
@@ -159,7 +159,7 @@ public:
     QString verdictOfSideList()
     {
         const QModelIndex row = driver.wizard().findChild<StepModel *>()->indexOfStep(m_step.id);
-        return stepIconName(row.data(StepModel::StateRole).value<StepState>());
+        return stateIconName(row.data(StepModel::StateRole).value<State>());
     }
 
     /// Returns the worst of the Connection panel, the line of the databases and the fields' errors.
@@ -278,15 +278,13 @@ private slots:
         driver.session().start(plan);
         const auto state = [&driver] {
             const auto *steps = driver.wizard().findChild<StepModel *>();
-            return steps->indexOfStep(u"event-store"_s)
-                .data(StepModel::StateRole)
-                .value<StepState>();
+            return steps->indexOfStep(u"event-store"_s).data(StepModel::StateRole).value<State>();
         };
         QVERIFY(driver.wizard().page(u"event-store"_s) != nullptr);
         QVERIFY(driver.wizard().goToStep(u"nodes"_s));
-        QCOMPARE(state(), StepState::NotVisited);
+        QCOMPARE(state(), State::NotChecked);
         QVERIFY(driver.wizard().goToStep(u"review"_s));
-        QCOMPARE(state(), StepState::Error);
+        QCOMPARE(state(), State::Error);
     }
 };
 

@@ -117,8 +117,8 @@ void TestPackChoice::choosing_a_pack_sets_source_and_product_in_one_step()
     QVERIFY_OK(zip);
     driver.dialogs().path = *zip;
     driver.click(u"chooseZipButton"_s);
-    QCOMPARE(driver.wizard().currentPage()->status().state, StepState::Running);
-    QTRY_COMPARE(driver.wizard().currentPage()->status().state, StepState::Complete);
+    QCOMPARE(driver.wizard().currentPage()->status().state, State::Running);
+    QTRY_COMPARE(driver.wizard().currentPage()->status().state, State::Passed);
     QCOMPARE(driver.session().plan().source, *zip);
     QCOMPARE(driver.session().plan().product, kSamplePackProductId);
     QTRY_COMPARE(packStatus(driver), u"WSO2 Data Analytics Server 3.0.0"_s);
@@ -200,7 +200,7 @@ void TestPackChoice::unusable_product_pack_disables_the_next_button()
     QVERIFY(!driver.isNextEnabled());
     QVERIFY(!driver.reason().isEmpty());
     QCOMPARE(driver.session().plan().product, u"wso2das-3.0.0"_s);
-    QCOMPARE(driver.wizard().page(u"product"_s)->status().state, StepState::Error);
+    QCOMPARE(driver.wizard().page(u"product"_s)->status().state, State::Error);
 }
 
 void TestPackChoice::pack_without_a_version_asks_for_the_version()
@@ -224,7 +224,7 @@ void TestPackChoice::missing_pack_is_a_warning()
     QTRY_COMPARE(packIssueTexts(driver, &CheckRow::title),
                  QStringList{u"/nowhere/wso2das-3.1.0.zip does not exist"_s});
     QVERIFY(driver.isNextEnabled());
-    QCOMPARE(driver.wizard().page(u"product"_s)->status().state, StepState::Warning);
+    QCOMPARE(driver.wizard().page(u"product"_s)->status().state, State::Warning);
 }
 
 void TestPackChoice::window_can_close_while_a_pack_is_inspected()

@@ -338,14 +338,14 @@ private slots:
     {
         SampleReview review;
         const PlanPage *page = review.driver.wizard().page(u"security"_s);
-        QCOMPARE(page->status().state, StepState::Complete);
+        QCOMPARE(page->status().state, State::Passed);
         QVERIFY(QFile::remove(secretsFilePathForPlan(review.session.filePath())));
         QVERIFY_OK(review.session.open(review.session.filePath()));
-        QCOMPARE(page->status().state, StepState::NotVisited);
+        QCOMPARE(page->status().state, State::NotChecked);
         QVERIFY(review.driver.wizard().goToStep(u"review"_s));
         review.driver.waitForDetail(u"Enter or generate the administrator password"_s);
         review.session.generatedPasswords().generate(kAdminPasswordName);
-        QCOMPARE(page->status().state, StepState::Complete);
+        QCOMPARE(page->status().state, State::Passed);
         review.driver.waitForDetail(u"The administrator password is saved in"_s);
     }
 
@@ -433,7 +433,7 @@ private slots:
             const QString key = u"eventStore/zookeeperQuorum"_s;
             return QList{test::fakeConnectionTest(u"zookeeper"_s, u"first:2181"_s, key, {{}}),
                          test::fakeConnectionTest(u"zookeeper"_s, host + u":2181"_s, key,
-                                                  {{CheckId::Server, ProbeStatus::Failed,
+                                                  {{CheckId::Server, State::Error,
                                                     u"This computer cannot resolve "_s + host}})};
         });
         review.openWithPasswords();

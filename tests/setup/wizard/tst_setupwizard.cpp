@@ -50,7 +50,7 @@ public:
 
     StepStatus status() const override { return m_status; }
     QString reasonNotReady() const override { return m_reasonNotReady; }
-    bool blocksNavigation() const override { return m_status.state == StepState::Running; }
+    bool blocksNavigation() const override { return m_status.state == State::Running; }
     void stopRun() override { m_status.summary = u"Stopping"_s; }
     void setStatus(const StepStatus &status)
     {
@@ -206,7 +206,7 @@ private slots:
     void unneeded_step_is_skipped()
     {
         FivePageWizardDriver driver;
-        driver.page(u"b"_s)->setStatus({.summary = u"no HDFS"_s, .state = StepState::NotNeeded});
+        driver.page(u"b"_s)->setStatus({.summary = u"no HDFS"_s, .state = State::None});
         driver.next();
         QCOMPARE(driver.step(), u"c"_s);
         driver.clickBack();
@@ -238,15 +238,14 @@ private slots:
     {
         FivePageWizardDriver driver;
         driver.page(u"a"_s)->setStatus(
-            {.summary = u"1 connection not tested"_s, .state = StepState::Warning});
+            {.summary = u"1 connection not tested"_s, .state = State::Warning});
         QVERIFY(driver.isNextEnabled());
         QCOMPARE(driver.reason(), u"1 connection not tested (you can continue)"_s);
         driver.session().setConnectionTestIssues({{.id = u"test.limit"_s,
                                                    .severity = Severity::Warning,
                                                    .where = u"cluster"_s,
                                                    .message = u"A limit is low"_s}});
-        driver.page(u"c"_s)->setStatus(
-            {.summary = u"1 jar is missing"_s, .state = StepState::Warning});
+        driver.page(u"c"_s)->setStatus({.summary = u"1 jar is missing"_s, .state = State::Warning});
         QVERIFY(driver.wizard().goToStep(u"c"_s));
         QCOMPARE(driver.reason(), u"1 jar is missing, 1 warning (you can continue)"_s);
     }
@@ -293,7 +292,7 @@ private slots:
     {
         FivePageWizardDriver driver;
         SingleFieldPage *page = driver.page(u"a"_s);
-        page->setStatus({.state = StepState::Running});
+        page->setStatus({.state = State::Running});
         driver.dialogs().shouldAcceptQuestions = false;
         QVERIFY(!driver.wizard().close());
         QCOMPARE(driver.dialogs().confirmationQuestions, QStringList(u"Stop after this node?"_s));
@@ -312,7 +311,7 @@ private slots:
         const auto quit = [&driver] {
             QTest::keyClick(&driver.wizard(), Qt::Key_Q, Qt::ControlModifier);
         };
-        driver.page(u"a"_s)->setStatus({.state = StepState::Running});
+        driver.page(u"a"_s)->setStatus({.state = State::Running});
         driver.dialogs().shouldAcceptQuestions = false;
         quit();
         QCOMPARE(driver.dialogs().confirmationQuestions, QStringList(u"Stop after this node?"_s));

@@ -55,9 +55,8 @@ private slots:
         test::WizardDriver driver;
         const QString old = savePair(driver, u"Staging"_s);
         const QString path = savePair(driver, u"Orders"_s);
-        rememberClusterState(old, m_pair, StatusMark::Passed,
-                             QDateTime::currentDateTime().addDays(-9));
-        rememberClusterState(path, m_pair, StatusMark::Error, QDateTime::currentDateTime());
+        rememberClusterState(old, m_pair, State::Passed, QDateTime::currentDateTime().addDays(-9));
+        rememberClusterState(path, m_pair, State::Error, QDateTime::currentDateTime());
         rememberLastOutput(path, PlanOutput::Ssh);
         for (const QString &file : {savePair(driver, u"Payments"_s), old, path})
             addRecentPlan(file);
@@ -79,7 +78,7 @@ private slots:
         QVERIFY(QDir().mkpath(driver.files().path(u"old"_s)));
         const QString begun = savePair(driver, u"Payments"_s);
         rememberVisitedSteps(begun, driver.wizard().stepIds().first(4));
-        rememberClusterState(begun, m_pair, StatusMark::Unknown, QDateTime::currentDateTime());
+        rememberClusterState(begun, m_pair, State::NotChecked, QDateTime::currentDateTime());
         const QString bundled = savePair(driver, u"Orders"_s);
         rememberVisitedSteps(bundled, driver.wizard().stepIds());
         rememberLastOutput(bundled, PlanOutput::Bundles);
@@ -100,10 +99,10 @@ private slots:
         test::WizardDriver driver;
         const QString path = savePair(driver, u"Orders"_s);
         const QDateTime now = QDateTime::currentDateTime();
-        rememberClusterState(path, m_pair, StatusMark::Passed, now);
-        QVERIFY(describeRecentPlan(path, now).mark == StatusMark::Passed);
+        rememberClusterState(path, m_pair, State::Passed, now);
+        QVERIFY(describeRecentPlan(path, now).mark == State::Passed);
         const RecentPlan later = describeRecentPlan(path, now.addDays(2));
-        QVERIFY(later.mark == StatusMark::None);
+        QVERIFY(later.mark == State::None);
         QVERIFY(later.state.startsWith("The cluster worked, "_L1));
 
         ClusterPlan moved = m_pair;
@@ -162,7 +161,7 @@ private slots:
             wizard.newPlan();
             wizard.files().open(path);
             for (const Step &step : wizard.findChild<WizardPages *>()->steps().mid(lastStep + 1))
-                QVERIFY2(step.status.state == StepState::NotVisited, qPrintable(step.id));
+                QVERIFY2(step.status.state == State::NotChecked, qPrintable(step.id));
         };
         for (qsizetype step = 0; step <= ids.indexOf(u"review"_s); ++step) {
             leaveAndReopen(m_pair, step);

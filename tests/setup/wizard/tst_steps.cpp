@@ -29,7 +29,7 @@ QList<Step> sampleSteps()
     return {{.id = u"product"_s, .title = u"Start"_s, .isReachable = true},
             {.id = u"cluster"_s,
              .title = u"Cluster"_s,
-             .status = {.summary = u"1 error"_s, .state = StepState::Error},
+             .status = {.summary = u"1 error"_s, .state = State::Error},
              .isReachable = true,
              .isCurrent = true},
             {.id = u"review"_s, .title = u"Changes"_s}};
@@ -104,10 +104,9 @@ private slots:
         const StepStatus statusWithSummaryOnly{.summary = u"2 Spark masters"_s};
         const StepStatus statusWithSubject{.summary = u"7 nodes"_s, .subject = u"7 nodes"_s};
         const StepStatus untestedStatus{.summary = u"1 connection not tested"_s,
-                                        .state = StepState::Warning};
-        const StepStatus unneededStatus{.summary = u"No servers"_s, .state = StepState::NotNeeded};
-        const StepStatus undeployedStatus{.summary = u"Not deployed"_s,
-                                          .state = StepState::NotVisited};
+                                        .state = State::Warning};
+        const StepStatus unneededStatus{.summary = u"No servers"_s, .state = State::None};
+        const StepStatus undeployedStatus{.summary = u"Not deployed"_s, .state = State::NotChecked};
         QTest::newRow("summary is unchanged without issues")
             << statusWithSummaryOnly << true << QList<Severity>{} << statusWithSummaryOnly;
         QTest::newRow("hints do not count")
@@ -115,25 +114,25 @@ private slots:
             << statusWithSummaryOnly;
         QTest::newRow("unvisited page shows no summary")
             << statusWithSummaryOnly << false << QList<Severity>{Severity::Error}
-            << StepStatus{.summary = {}, .state = StepState::NotVisited};
+            << StepStatus{.summary = {}, .state = State::NotChecked};
         QTest::newRow("page that reports NotVisited itself keeps its summary")
             << undeployedStatus << true << QList<Severity>{} << undeployedStatus;
         QTest::newRow("errors and warnings are counted")
             << statusWithSummaryOnly << true
             << QList<Severity>{Severity::Error, Severity::Error, Severity::Warning}
-            << StepStatus{.summary = u"2 errors, 1 warning"_s, .state = StepState::Error};
+            << StepStatus{.summary = u"2 errors, 1 warning"_s, .state = State::Error};
         QTest::newRow("subject precedes the issue counts")
             << statusWithSubject << true << QList<Severity>{Severity::Error}
             << StepStatus{.summary = u"7 nodes, 1 error"_s,
-                          .state = StepState::Error,
+                          .state = State::Error,
                           .subject = u"7 nodes"_s};
         QTest::newRow("untested connection and a warning are both shown")
             << untestedStatus << true << QList<Severity>{Severity::Warning}
             << StepStatus{.summary = u"1 connection not tested, 1 warning"_s,
-                          .state = StepState::Warning};
+                          .state = State::Warning};
         QTest::newRow("warning of the page does not hide an error")
             << untestedStatus << true << QList<Severity>{Severity::Error}
-            << StepStatus{.summary = u"1 error"_s, .state = StepState::Error};
+            << StepStatus{.summary = u"1 error"_s, .state = State::Error};
         QTest::newRow("page that is not needed ignores errors")
             << unneededStatus << true << QList<Severity>{Severity::Error} << unneededStatus;
     }

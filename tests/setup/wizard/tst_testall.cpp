@@ -24,10 +24,10 @@ using test::fakeConnectionTest;
 
 namespace {
 
-constexpr auto Passed = ProbeStatus::Passed;
-constexpr auto Warned = ProbeStatus::Warned;
-constexpr auto Failed = ProbeStatus::Failed;
-constexpr auto Skipped = ProbeStatus::Skipped;
+constexpr auto Passed = State::Passed;
+constexpr auto Warned = State::Warning;
+constexpr auto Failed = State::Error;
+constexpr auto Skipped = State::NotChecked;
 
 /// Returns a connection test that reads one byte from a real socket on `port`, as the real tests
 /// do. Its timeout is long enough for a silent server to keep it running until it is cancelled.
@@ -51,7 +51,7 @@ ProbeTask connectionTestThatReadsSocket(const QString &probe, const QString &whe
     return task;
 }
 
-ProbeTask fakeZooKeeperTest(const QString &host, ProbeStatus status, const QString &summary)
+ProbeTask fakeZooKeeperTest(const QString &host, State status, const QString &summary)
 {
     return fakeConnectionTest(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
                               {{CheckId::Server, status, summary}});

@@ -139,7 +139,7 @@ private slots:
     {
         const ClusterPlan plan = test::ordinaryPlan(12);
         DiagramView view;
-        view.setCluster(plan, nullptr, {.elements = {{u"node:indexer2"_s, {StatusMark::Error}}}});
+        view.setCluster(plan, nullptr, {.elements = {{u"node:indexer2"_s, {State::Error}}}});
         view.selectCard(u"node:indexer2"_s);
         view.setCluster(plan, nullptr, {});
         QCOMPARE(view.selectedCard().label, u"indexer2"_s);

@@ -39,8 +39,8 @@ bool isTextField(const QWidget *widget)
 int rankInList(const CheckRow &row)
 {
     if (row.isProblem())
-        return row.state == CheckRow::State::Error ? 0 : 1;
-    return row.state == CheckRow::State::Passed ? 2 : 3;
+        return row.state == State::Error ? 0 : 1;
+    return row.state == State::Passed ? 2 : 3;
 }
 
 } // namespace
@@ -162,7 +162,7 @@ void ConnectionPanel::startTests()
 
 void ConnectionPanel::showError(const QString &title, const QString &detail)
 {
-    m_errorRow = CheckRow{u"actionError"_s, CheckRow::State::Error, title, detail};
+    m_errorRow = CheckRow{u"actionError"_s, State::Error, title, detail};
     refresh();
     announce(*list(), withFullStop(title) + u' ' + detail);
 }
@@ -315,7 +315,7 @@ CheckRow ConnectionPanel::untestedRow() const
         detail = Text::tr("Enter the password to test the connection.");
     else if (testCounts.isStale)
         detail = tr("The values have changed since the last test.");
-    return {u"notTested"_s, CheckRow::State::NotChecked, Text::tr("Not tested"), detail};
+    return {u"notTested"_s, State::NotChecked, Text::tr("Not tested"), detail};
 }
 
 /// Tells a screen reader about the new issues of the plan, and about the results of a test.

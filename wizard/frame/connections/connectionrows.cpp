@@ -23,9 +23,9 @@ QList<CheckRow> confirmationRows(const ConnectionTest &test)
     if (test.stopsBeforeSignIn)
         return rows;
     for (const ProbeReport &report : test.reports) {
-        if (report.status != ProbeStatus::Passed || !majorChecks.contains(report.check))
+        if (report.status != State::Passed || !majorChecks.contains(report.check))
             continue;
-        rows.append({u"passed-"_s + checkName(report.check), CheckRow::State::Passed,
+        rows.append({u"passed-"_s + checkName(report.check), State::Passed,
                      report.check == CheckId::SignIn && mayCreateDatabases
                          ? Text::tr("The user can sign in and create the databases")
                          : report.summary});
@@ -40,8 +40,8 @@ QList<CheckRow> unencryptedConnectionRows(const QList<ConnectionTest> &tests)
     QList<CheckRow> rows;
     for (const ConnectionTest &test : tests) {
         for (const ProbeReport &report : test.reports) {
-            if (report.status == ProbeStatus::Skipped && !report.facts.isEncrypted.value_or(true))
-                rows.append({u"unencrypted%1"_s.arg(rows.size()), CheckRow::State::Hint,
+            if (report.status == State::NotChecked && !report.facts.isEncrypted.value_or(true))
+                rows.append({u"unencrypted%1"_s.arg(rows.size()), State::Hint,
                              tests.size() == 1 ? report.summary : summaryWithServer(report),
                              withFullStop(report.hint)});
         }
@@ -55,9 +55,9 @@ QList<CheckRow> untestedDriverRows(const QList<ConnectionTest> &tests)
 {
     for (const ConnectionTest &test : tests) {
         for (const ProbeReport &report : test.reports) {
-            if (report.check == CheckId::Driver && report.status == ProbeStatus::Skipped &&
+            if (report.check == CheckId::Driver && report.status == State::NotChecked &&
                 !report.hint.isEmpty())
-                return {{kDriverNotRunRowId, CheckRow::State::NotChecked, report.summary,
+                return {{kDriverNotRunRowId, State::NotChecked, report.summary,
                          withFullStop(report.hint)}};
         }
     }
@@ -70,9 +70,8 @@ QList<CheckRow> uncheckedDatabaseRows(const QList<ConnectionTest> &tests)
     for (const ConnectionTest &test : tests) {
         const auto report =
             std::ranges::find(test.reports, CheckId::Databases, &ProbeReport::check);
-        if (test.hasPassed() && report != test.reports.end() &&
-            report->status == ProbeStatus::Skipped)
-            return {{u"databasesNotChecked"_s, CheckRow::State::NotChecked, report->summary}};
+        if (test.hasPassed() && report != test.reports.end() && report->status == State::NotChecked)
+            return {{u"databasesNotChecked"_s, State::NotChecked, report->summary}};
     }
     return {};
 }
@@ -100,7 +99,7 @@ bool isTestUnfinished(const ConnectionTest &test)
     return test.state == ConnectionTestState::Untested ||
            test.state == ConnectionTestState::Stopped ||
            (test.state == ConnectionTestState::Done && !hasStoppedBeforeSignIn(test) &&
-            testVerdict(test.reports) == ProbeStatus::Skipped);
+            testVerdict(test.reports) == State::NotChecked);
 }
 
 bool hasPassedWithoutProblems(const ConnectionTest &test)
@@ -113,8 +112,7 @@ bool hasPassedWithoutProblems(const ConnectionTest &test)
 CheckRow problemRow(const ProbeReport &problem)
 {
     CheckRow row{.id = {},
-                 .state = problem.status == ProbeStatus::Failed ? CheckRow::State::Error
-                                                                : CheckRow::State::Warning,
+                 .state = problem.status == State::Error ? State::Error : State::Warning,
                  .title = problem.summary,
                  .detail = withFullStop(problem.hint)};
     if (const auto &counts = problem.facts.connections; counts && counts->advised > 0) {
@@ -142,18 +140,17 @@ QList<CheckRow> progressRows(const QList<ConnectionTest> &tests)
     QList<CheckRow> rows = tests.size() == 1 ? confirmationRows(tests.first()) : QList<CheckRow>();
     const bool needsPassedRows = rows.isEmpty();
     for (const Probe &probe : probeCatalog()) {
-        const auto addRow = [&](const QString &id, CheckRow::State state, const QString &title,
+        const auto addRow = [&](const QString &id, State state, const QString &title,
                                 bool (*matches)(const ConnectionTest &)) {
             if (const QString servers = serverListText(tests, probe.name, matches);
                 !servers.isEmpty())
                 rows.append({probe.name + id, state, title.arg(probe.title), servers});
         };
         if (needsPassedRows)
-            addRow(u"Passed"_s, CheckRow::State::Passed, Text::tr("%1: test passed"),
+            addRow(u"Passed"_s, State::Passed, Text::tr("%1: test passed"),
                    hasPassedWithoutProblems);
-        addRow(u"Running"_s, CheckRow::State::Running, Text::tr("%1: testing"), isTestRunning);
-        addRow(u"Unfinished"_s, CheckRow::State::NotChecked, Text::tr("%1: not tested"),
-               isTestUnfinished);
+        addRow(u"Running"_s, State::Running, Text::tr("%1: testing"), isTestRunning);
+        addRow(u"Unfinished"_s, State::NotChecked, Text::tr("%1: not tested"), isTestUnfinished);
     }
     return rows + uncheckedDatabaseRows(tests) + untestedDriverRows(tests) +
            unencryptedConnectionRows(tests);
@@ -162,7 +159,7 @@ QList<CheckRow> progressRows(const QList<ConnectionTest> &tests)
 bool hasStoppedBeforeSignIn(const ConnectionTest &test)
 {
     return test.stopsBeforeSignIn && test.state == ConnectionTestState::Done &&
-           worstStatus(test.reports) == ProbeStatus::Passed;
+           worstStatus(test.reports) == State::Passed;
 }
 
 CheckRow stoppedBeforeSignInRow(const QList<ConnectionTest> &tests, bool isPasswordMissing)
@@ -174,8 +171,7 @@ CheckRow stoppedBeforeSignInRow(const QList<ConnectionTest> &tests, bool isPassw
     }
     sentences.append(isPasswordMissing ? Text::tr("Enter the password to test the connection.")
                                        : Text::tr("The password was not sent."));
-    return {u"notTested"_s, CheckRow::State::NotChecked, Text::tr("Not tested"),
-            sentences.join(u' ')};
+    return {u"notTested"_s, State::NotChecked, Text::tr("Not tested"), sentences.join(u' ')};
 }
 
 } // namespace das

@@ -92,11 +92,6 @@ QByteArray iconSvg(const QString &name, const QColor &colour, const QColor &inne
     return svg;
 }
 
-QString severityIconName(Severity severity)
-{
-    return severityName(severity);
-}
-
 QPixmap iconPixmap(const QString &name, const QColor &colour, const QColor &innerSymbolColour,
                    QSize size, qreal devicePixelRatio)
 {

@@ -11,9 +11,6 @@ namespace das {
 /// application's palette each time it is painted; see iconColour().
 QIcon icon(const QString &name);
 
-/// Returns the icon name for `severity`: "error", "warning" or "hint".
-QString severityIconName(Severity severity);
-
 /// Returns the SVG source of the icon `name`, drawn in `colour`. `innerSymbolColour` replaces the
 /// white parts, such as a check mark. This function can be called from any thread.
 QByteArray iconSvg(const QString &name, const QColor &colour, const QColor &innerSymbolColour);

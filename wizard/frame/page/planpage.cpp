@@ -184,9 +184,9 @@ StepStatus PlanPage::statusWithTests(const QString &summary) const
         return {.summary = summary}; // The side list then calls the page incomplete.
     StepStatus status = statusWithServices({.summary = summary}, m_connectionPanel->services());
     // The side list hides the issues of a running step, but a test must not hide any.
-    if (status.state == StepState::Running &&
+    if (status.state == State::Running &&
         !errorAndWarningCountText(countIssues(pageIssues())).isEmpty())
-        status.state = StepState::NotVisited;
+        status.state = State::NotChecked;
     return status;
 }
 

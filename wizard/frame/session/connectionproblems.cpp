@@ -43,9 +43,9 @@ bool isProblemReport(const ProbeReport &report)
     // something else is wrong, such as the case of a name.
     const bool isShownInTable =
         offersToCreateDatabases(report) || report.facts.fix == SuggestedFix::CreateTables;
-    if (report.status == ProbeStatus::Warned)
+    if (report.status == State::Warning)
         return !isShownInTable || !report.hint.isEmpty();
-    return report.status == ProbeStatus::Failed;
+    return report.status == State::Error;
 }
 
 QString summaryWithServer(const ProbeReport &report)

@@ -26,7 +26,7 @@ constexpr auto kTestListRebuildDelay = 300ms;
 
 bool isFailureOrWarning(const ProbeReport &report)
 {
-    return report.status == ProbeStatus::Failed || report.status == ProbeStatus::Warned;
+    return report.status == State::Error || report.status == State::Warning;
 }
 
 void addTestToCounts(ConnectionTestCounts &counts, const ConnectionTest &test, bool isStale)
@@ -37,15 +37,15 @@ void addTestToCounts(ConnectionTestCounts &counts, const ConnectionTest &test, b
         ++counts.runningCount;
     if (test.state == ConnectionTestState::Stopped)
         ++counts.stoppedCount;
-    const ProbeStatus worstReportStatus = testVerdict(test.reports);
-    const bool hasFailed = worstReportStatus == ProbeStatus::Failed && !isStale;
+    const State worstReportStatus = testVerdict(test.reports);
+    const bool hasFailed = worstReportStatus == State::Error && !isStale;
     // Count the servers that still need a successful test with their current settings. Host name
     // lookups (the "hosts" test) are an exception: they count only if they have failed.
     if (test.task.probe == kHostsProbeName ? hasFailed : isStale || !test.hasPassed())
         ++counts.untestedOrFailedCount;
     if (hasFailed)
         ++counts.failedCount;
-    else if (!isStale && worstReportStatus == ProbeStatus::Warned && test.hasPassed())
+    else if (!isStale && worstReportStatus == State::Warning && test.hasPassed())
         ++counts.passedWithWarningsCount;
 }
 
@@ -55,8 +55,8 @@ bool ConnectionTest::hasPassed() const
 {
     if (state != ConnectionTestState::Done || isStale)
         return false;
-    const ProbeStatus worstReportStatus = testVerdict(reports);
-    return worstReportStatus == ProbeStatus::Passed || worstReportStatus == ProbeStatus::Warned;
+    const State worstReportStatus = testVerdict(reports);
+    return worstReportStatus == State::Passed || worstReportStatus == State::Warning;
 }
 
 bool ConnectionTests::ConnectionTestRun::isRunning() const
@@ -172,8 +172,7 @@ Readiness ConnectionTests::readiness(const PackInspectionResults &packs,
         QList<ProbeReport> known = reports({probeName});
         // A test that has not reached its end proves only its failures.
         if (progress.runningCount + progress.stoppedCount > 0)
-            known.removeIf(
-                [](const ProbeReport &report) { return report.status != ProbeStatus::Failed; });
+            known.removeIf([](const ProbeReport &report) { return report.status != State::Error; });
         results.insert(probeName, {known, progress.lastTestEndedAt});
     }
     return assessReadiness(input(), packs, results);
@@ -377,7 +376,7 @@ void ConnectionTests::reportIssuesToSession()
         const Fix suggestedPlanFix = fixSuggestedByDatabaseTest(report.facts.fix, report.target);
         issues.append(
             {.id = u"test."_s + report.probe,
-             .severity = report.status == ProbeStatus::Failed ? Severity::Error : Severity::Warning,
+             .severity = report.status == State::Error ? Severity::Error : Severity::Warning,
              .where = report.where,
              .message = report.summary,
              .fix = suggestedPlanFix.apply ? suggestedPlanFix : Fix{report.hint}});
@@ -493,7 +492,7 @@ void ConnectionTests::addReport(const QString &probeName, qsizetype index, Probe
 {
     // Databases that an administrator must create are just as "not ready" as other missing ones.
     if (report.facts.fix == SuggestedFix::RunSql)
-        report.status = ProbeStatus::Warned;
+        report.status = State::Warning;
     ConnectionTestRun &run = m_latestRunByTestKind[probeName];
     if (!run.signIns.isEmpty())
         m_guardByTestKind[probeName].recordReport(run.signIns, report);

@@ -66,14 +66,18 @@ QStringList addressesOfNodes(const ClusterPlan &plan)
 }
 
 /// Returns the text for an observed state, with a placeholder for its time.
-QString observedStateText(StatusMark mark)
+/// The settings store the state of a cluster as its position in this list.
+const QList kStoredClusterStates{State::None,   State::NotChecked, State::Running,
+                                 State::Passed, State::Warning,    State::Error};
+
+QString observedStateText(State mark)
 {
-    if (mark == StatusMark::Passed)
+    if (mark == State::Passed)
         return Text::tr("The cluster worked, %1");
-    if (mark == StatusMark::Error)
+    if (mark == State::Error)
         return Text::tr("The cluster had errors, %1");
-    return mark == StatusMark::Warning ? Text::tr("The cluster had warnings, %1")
-                                       : Text::tr("Servers were starting, %1");
+    return mark == State::Warning ? Text::tr("The cluster had warnings, %1")
+                                  : Text::tr("Servers were starting, %1");
 }
 
 QString lastOutputText(const QString &path, const QDateTime &now)
@@ -112,11 +116,11 @@ void addRecentPlan(const QString &path)
     QSettings().setValue(kRecentPlansKey, paths.mid(0, kMaxRecentPlans));
 }
 
-void rememberClusterState(const QString &path, const ClusterPlan &plan, StatusMark mark,
+void rememberClusterState(const QString &path, const ClusterPlan &plan, State mark,
                           const QDateTime &observedAt)
 {
     // The seconds are dropped, so that an unchanged state is written only once a minute.
-    const QVariantMap state{{u"mark"_s, int(mark)},
+    const QVariantMap state{{u"mark"_s, int(kStoredClusterStates.indexOf(mark))},
                             {u"minute"_s, observedAt.toSecsSinceEpoch() / 60},
                             {u"addresses"_s, addressesOfNodes(plan)}};
     setValueForPlanFile(kClusterStatesKey, path, state);
@@ -152,11 +156,11 @@ RecentPlan describeRecentPlan(const QString &path, const QDateTime &now)
     if (state.isEmpty() || state[u"addresses"_s].toStringList() != addressesOfNodes(*plan))
         return row;
     const auto observedAt = QDateTime::fromSecsSinceEpoch(state[u"minute"_s].toLongLong() * 60);
-    const auto mark = StatusMark(state[u"mark"_s].toInt());
-    if (mark <= StatusMark::Unknown)
+    const State mark = kStoredClusterStates.value(state[u"mark"_s].toInt());
+    if (mark <= State::NotChecked)
         return row;
     row.state = observedStateText(mark).arg(relativeDateText(observedAt, now));
-    if (observedAt.addDays(1) >= now && mark != StatusMark::Busy)
+    if (observedAt.addDays(1) >= now && mark != State::Running)
         row.mark = mark;
     return row;
 }

@@ -24,15 +24,15 @@ struct RecentPlan {
     /// The last observed state with its time, such as "The cluster worked, today 14:02". It is
     /// empty if none was observed.
     QString state = {};
-    /// The icon of that state. It is StatusMark::None unless the state is at most a day old.
-    StatusMark mark = StatusMark::None;
+    /// The icon of that state. It is State::None unless the state is at most a day old.
+    State mark = State::None;
     QString lastOutput =
         {}; ///< What was last written, such as "Bundles, today 10:35". May be empty.
     bool operator==(const RecentPlan &) const = default;
 };
 /// Remembers the state of the cluster of `plan`, whose file is `path`, for the list of recent
 /// plans. It is only displayed, and only while the plan has the same addresses.
-void rememberClusterState(const QString &path, const ClusterPlan &plan, StatusMark mark,
+void rememberClusterState(const QString &path, const ClusterPlan &plan, State mark,
                           const QDateTime &observedAt);
 
 /// The kind of output that the window has written for a plan. The numbers are stored in the

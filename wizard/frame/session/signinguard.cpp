@@ -6,7 +6,7 @@ namespace das {
 
 bool isRefusal(const ProbeReport &report)
 {
-    return report.status == ProbeStatus::Failed &&
+    return report.status == State::Error &&
            QList{CheckId::SignIn, CheckId::Reading, CheckId::Committing}.contains(report.check);
 }
 
@@ -37,7 +37,7 @@ void SignInGuard::recordEndOfTest(const QList<PlannedSignIn> &signIns,
                                   const QList<ProbeReport> &reports)
 {
     const auto isAcceptance = [](const ProbeReport &report) {
-        return report.check == CheckId::SignIn && report.status == ProbeStatus::Passed;
+        return report.check == CheckId::SignIn && report.status == State::Passed;
     };
     if (std::ranges::any_of(reports, isRefusal) || std::ranges::none_of(reports, isAcceptance))
         return;

@@ -28,20 +28,10 @@ constexpr KnownService kKnownServices[]{
     {ReadinessRow::Subject::Subversion, kSvnProbeName, kSubversionCardId}};
 
 /// Returns a number that is the higher, the more `state` needs the user's attention.
-qsizetype urgencyOfState(StepState state)
+qsizetype urgencyOfState(State state)
 {
-    using enum StepState;
-    return QList{Complete, NotVisited, Running, Warning, Error}.indexOf(state);
-}
-
-StatusMark markForStepState(StepState state)
-{
-    using enum StepState;
-    static const QMap<StepState, StatusMark> marks{{Complete, StatusMark::Passed},
-                                                   {Running, StatusMark::Busy},
-                                                   {Warning, StatusMark::Warning},
-                                                   {Error, StatusMark::Error}};
-    return marks.value(state, StatusMark::Unknown);
+    using enum State;
+    return QList{Passed, NotChecked, Running, Warning, Error}.indexOf(state);
 }
 
 QString unpreparedDatabasesText(qsizetype count)
@@ -76,19 +66,19 @@ StepStatus statusOfService(const ReadinessRow &service, const ConnectionTestCoun
 {
     using enum ReadinessRow::Observation;
     if (service.observation == DatabasesMissing)
-        return {unpreparedDatabasesText(service.names.size()), StepState::Warning};
-    if (service.state() == ReadinessRow::State::Failing)
-        return {.state = StepState::Error};
+        return {unpreparedDatabasesText(service.names.size()), State::Warning};
+    if (service.state() == State::Error)
+        return {.state = State::Error};
     if (missingJarCount > 0)
-        return {Text::tr("%n jars are missing", nullptr, int(missingJarCount)), StepState::Warning};
+        return {Text::tr("%n jars are missing", nullptr, int(missingJarCount)), State::Warning};
     if (service.observation == ReadyWithWarnings)
-        return {.state = StepState::Warning};
+        return {.state = State::Warning};
     if (counts.runningCount > 0 && !counts.isStale)
-        return {Text::tr("Testing"), StepState::Running};
+        return {Text::tr("Testing"), State::Running};
     if (service.observation == NotChecked)
-        return {Text::tr("Not tested"), StepState::NotVisited};
+        return {Text::tr("Not tested"), State::NotChecked};
     if (service.observation != Ready || service.isDriverUntested)
-        return {Text::tr("Partly tested"), StepState::NotVisited};
+        return {Text::tr("Partly tested"), State::NotChecked};
     return {};
 }
 
@@ -140,7 +130,7 @@ StepStatus statusWithServices(const StepStatus &pageStatus, const QList<ServiceS
     const auto worst = std::ranges::max_element(services, {}, [](const ServiceStatus &service) {
         return urgencyOfState(service.status.state);
     });
-    if (worst == services.end() || worst->status.state == StepState::Complete)
+    if (worst == services.end() || worst->status.state == State::Passed)
         return pageStatus;
     if (const int count = unpreparedDatabaseCount(services); count > 0)
         return {unpreparedDatabasesText(count), worst->status.state};
@@ -156,11 +146,11 @@ TopologyState drawingStateOfSession(const PlanSession &session)
     const QList<ServiceStatus> services = serviceStatuses(session);
     for (const ServiceStatus &service : services) {
         DiagramElementState &card = state.elements[service.cardId];
-        const StatusMark mark = markForStepState(service.status.state);
-        if (card.mark >= StatusMark::Warning && card.mark > mark)
+        const State mark = service.status.state;
+        if (card.mark >= State::Warning && card.mark > mark)
             continue; // The card shows an issue that is worse.
         card.mark = mark;
-        if (mark < StatusMark::Warning)
+        if (mark < State::Warning)
             card.status = service.status.summary;
         else if (!service.status.summary.isEmpty())
             card.issue = service.status.summary;

@@ -45,20 +45,20 @@ StepStatus combineStatusWithIssues(const StepStatus &pageStatus, bool visited,
                                    const QList<Issue> &issues)
 {
     const bool shouldHideIssueCounts =
-        pageStatus.state == StepState::Running || pageStatus.state == StepState::NotNeeded;
+        pageStatus.state == State::Running || pageStatus.state == State::None;
     if (shouldHideIssueCounts)
         return pageStatus;
     if (!visited)
-        return {.summary = {}, .state = StepState::NotVisited};
+        return {.summary = {}, .state = State::NotChecked};
     const IssueCounts counts = countIssues(issues);
     const QString issueCountsText = errorAndWarningCountText(counts);
     if (issueCountsText.isEmpty())
         return pageStatus;
     StepStatus combinedStatus = pageStatus;
     if (counts.errors > 0)
-        combinedStatus.state = StepState::Error;
-    else if (pageStatus.state != StepState::Error)
-        combinedStatus.state = StepState::Warning;
+        combinedStatus.state = State::Error;
+    else if (pageStatus.state != State::Error)
+        combinedStatus.state = State::Warning;
     // The side list may have room only for the first part, which must then explain the icon.
     const QString summaryPrefix =
         pageStatus.state == combinedStatus.state ? pageStatus.summary : pageStatus.subject;
@@ -67,39 +67,21 @@ StepStatus combineStatusWithIssues(const StepStatus &pageStatus, bool visited,
     return combinedStatus;
 }
 
-QString stepIconName(StepState state)
+QString stepStateName(State state)
 {
     switch (state) {
-    case StepState::Complete:
-        return u"ok"_s;
-    case StepState::Warning:
-        return u"warning"_s;
-    case StepState::Error:
-        return u"error"_s;
-    case StepState::Running:
-        return u"running"_s;
-    case StepState::NotNeeded:
-        return u"skipped"_s;
-    case StepState::NotVisited:
-        break;
-    }
-    return u"todo"_s;
-}
-
-QString stepStateName(StepState state)
-{
-    switch (state) {
-    case StepState::Complete:
+    case State::Passed:
+    case State::Hint:
         return Text::tr("complete");
-    case StepState::Warning:
+    case State::Warning:
         return Text::tr("warning");
-    case StepState::Error:
+    case State::Error:
         return Text::tr("error");
-    case StepState::Running:
+    case State::Running:
         return Text::tr("running");
-    case StepState::NotNeeded:
+    case State::None:
         return Text::tr("not needed");
-    case StepState::NotVisited:
+    case State::NotChecked:
         break;
     }
     return Text::tr("not visited");

@@ -7,14 +7,11 @@
 
 namespace das {
 
-/// The state of a wizard step, which determines the step's icon in the side panel.
-enum class StepState : quint8 { NotVisited, Complete, Warning, Error, Running, NotNeeded };
-
 /// The state and summary that the side panel shows for a wizard step. PlanPage::status() returns
 /// this struct, and combineStatusWithIssues() adds the page's errors and warnings.
 struct StepStatus {
     QString summary = {}; ///< A few words about the page's values, such as "2 Spark masters".
-    StepState state = StepState::Complete;
+    State state = State::Passed;
     /// The text that precedes the error and warning counts in the side panel, such as "7 nodes" in
     /// "7 nodes, 1 error".
     QString subject = {};
@@ -51,9 +48,7 @@ QString errorAndWarningCountText(const IssueCounts &counts);
 StepStatus combineStatusWithIssues(const StepStatus &pageStatus, bool visited,
                                    const QList<Issue> &issues);
 
-/// Returns the name of the state's icon in resources/icons.
-QString stepIconName(StepState state);
 /// Returns the word that screen readers announce for the state of a wizard step, such as "error".
-QString stepStateName(StepState state);
+QString stepStateName(State state);
 
 } // namespace das

@@ -17,8 +17,6 @@ namespace das {
 
 namespace {
 
-using State = CheckRow::State;
-
 /// Removes `widget` from the window at once, and deletes it after the event that it may be
 /// handling.
 void discard(QWidget &widget)
@@ -85,32 +83,6 @@ QString spokenText(const CheckRow &row)
     return sentences.join(u' ');
 }
 
-CheckRow::State checkState(Severity severity)
-{
-    if (severity == Severity::Hint)
-        return State::Hint;
-    return severity == Severity::Warning ? State::Warning : State::Error;
-}
-
-QString checkIconName(CheckRow::State state)
-{
-    switch (state) {
-    case State::Passed:
-        return u"ok"_s;
-    case State::Running:
-        return u"running"_s;
-    case State::NotChecked:
-        return u"todo"_s;
-    case State::Hint:
-        return severityIconName(Severity::Hint);
-    case State::Warning:
-        return severityIconName(Severity::Warning);
-    case State::Error:
-        break;
-    }
-    return severityIconName(Severity::Error);
-}
-
 class CheckList::RowWidget : public QWidget {
 public:
     explicit RowWidget(CheckList *list)
@@ -164,7 +136,7 @@ public:
         const int margin = grid.lines(row.isProblem() || m_isFramed ? 4.0 / 9 : 1.0 / 6);
         const int sideMargin = grid.lines(m_isFramed ? 3.0 / 4 : 4.0 / 9);
         setContentsMargins(sideMargin, margin, sideMargin, margin);
-        const QString iconName = row.icon.isEmpty() ? checkIconName(row.state) : row.icon;
+        const QString iconName = row.icon.isEmpty() ? stateIconName(row.state) : row.icon;
         m_icon->setIcon(number == 0 ? iconName : QString());
         const bool isBold = row.isProblem() || m_isFramed;
         m_title->setFont(scaledFont(font(), 1, isBold ? QFont::DemiBold : QFont::Normal));

@@ -25,8 +25,6 @@ struct CheckAction {
 
 /// One result in a CheckList.
 struct CheckRow {
-    enum class State : quint8 { Passed, Running, NotChecked, Hint, Warning, Error };
-
     /// Identifies the row within its list, and is the object name of its widget.
     QString id;
     State state = State::NotChecked;
@@ -51,9 +49,6 @@ struct CheckRow {
 
 /// Returns the row as a screen reader reads it. The words replace the icon.
 QString spokenText(const CheckRow &row);
-CheckRow::State checkState(Severity severity);
-/// Returns the name of the icon in resources/icons that shows `state`.
-QString checkIconName(CheckRow::State state);
 
 /// Lists results, each with an icon and its buttons. Warnings and errors have a coloured
 /// background. The list is one tab stop, at which a screen reader reads all of its rows.

@@ -72,7 +72,7 @@ FieldIssue::FieldIssue()
 void FieldIssue::showIssue(const Issue &issue)
 {
     const bool isNew = std::exchange(m_ruleId, issue.id) != issue.id;
-    m_icon->setIcon(severityIconName(issue.severity));
+    m_icon->setIcon(severityName(issue.severity));
     m_message = issue.message;
     m_text->setText(withFixInstructions(issue.message, issue.fix));
     m_text->setToolTip(issue.detail);

@@ -360,7 +360,7 @@ void FormRow::showIssue(FieldBinding &binding, const Issue *issue) const
         updateAccessibleDescription(*binding.field, binding.description);
         return;
     }
-    const QIcon severityIcon = icon(severityIconName(issue->severity));
+    const QIcon severityIcon = icon(severityName(issue->severity));
     auto *edit = qobject_cast<QLineEdit *>(binding.field);
     if (edit != nullptr && binding.severityIconAction == nullptr)
         binding.severityIconAction = edit->addAction(severityIcon, QLineEdit::TrailingPosition);

@@ -29,7 +29,7 @@ CheckRow checkRowForIssue(const Issue &issue, QList<CheckAction> actions, const 
         };
         actions.append({PlanIssueList::tr("Why?"), u"whyButton"_s, explain, true});
     }
-    return {issue.id, checkState(issue.severity), issue.message,
+    return {issue.id, stateForSeverity(issue.severity), issue.message,
             withFixInstructions(issue.detail, issue.fix), actions};
 }
 

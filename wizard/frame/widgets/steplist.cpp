@@ -70,12 +70,13 @@ void paintStepNumber(QPainter &painter, const QRectF &rect, const QModelIndex &s
 void paintStepMark(QPainter &painter, const QRect &rect, const QModelIndex &step,
                    const QStyleOptionViewItem &option)
 {
-    const auto state = step.data(StepModel::StateRole).value<StepState>();
-    if (state == StepState::NotVisited ||
-        (step.data(StepModel::CurrentRole).toBool() && state != StepState::Running))
+    const auto state = step.data(StepModel::StateRole).value<State>();
+    if (state == State::NotChecked ||
+        (step.data(StepModel::CurrentRole).toBool() && state != State::Running))
         paintStepNumber(painter, rect, step, option.palette);
     else
-        paintStateIcon(painter, rect, stepIconName(state), option);
+        paintStateIcon(painter, rect, state == State::None ? u"skipped"_s : stateIconName(state),
+                       option);
 }
 
 /// Paints the icon of a page at the start of `row`. The end shows a state that needs attention, or
@@ -95,11 +96,11 @@ void paintPageMarks(QPainter &painter, const QRect &row, const QModelIndex &step
                               : secondaryTextColour(option.palette);
     painter.drawPixmap(start, iconPixmap(step.data(StepModel::IconRole).toString(), colour, colour,
                                          size, painter.device()->devicePixelRatioF()));
-    const auto state = step.data(StepModel::StateRole).value<StepState>();
+    const auto state = step.data(StepModel::StateRole).value<State>();
     const bool isPending = step.data(StepModel::PendingRole).toBool();
-    if (state == StepState::Error ||
-        (!isPending && (state == StepState::Warning || state == StepState::Running))) {
-        paintStateIcon(painter, end, stepIconName(state), option);
+    if (state == State::Error ||
+        (!isPending && (state == State::Warning || state == State::Running))) {
+        paintStateIcon(painter, end, stateIconName(state), option);
     } else if (isPending) {
         painter.setPen(Qt::NoPen);
         painter.setBrush(accentColour(option.palette));

@@ -377,7 +377,7 @@ void SetupWizard::refresh()
     refreshFooter();
     // The window stays open after a failure, so that the user learns of it.
     if (!isNavigationBlocked() && std::exchange(m_closesAfterRun, false) &&
-        currentPage()->status().state != StepState::Error)
+        currentPage()->status().state != State::Error)
         QMetaObject::invokeMethod(this, &QWidget::close, Qt::QueuedConnection);
 }
 

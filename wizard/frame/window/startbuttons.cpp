@@ -126,8 +126,7 @@ RecentPlanButton::RecentPlanButton(const RecentPlan &plan, const QString &place,
     auto *row = newLayout<QHBoxLayout>(this);
     row->setContentsMargins(grid.lines(), grid.lines(0.6), grid.lines(), grid.lines(0.6));
     row->addLayout(newClusterLines({plan.name, plan.description, place}, QFont::Bold), 3);
-    row->addWidget(
-        new StateIcon(plan.mark == StatusMark::None ? QString() : statusMarkIconName(plan.mark)));
+    row->addWidget(new StateIcon(plan.mark == State::None ? QString() : stateIconName(plan.mark)));
     QLayout *state = newClusterLines({plan.state, progress}, QFont::Normal);
     row->addLayout(state, 2);
     row->setAlignment(state, Qt::AlignVCenter);

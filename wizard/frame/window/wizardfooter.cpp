@@ -92,7 +92,7 @@ void WizardFooter::updateButtonsForPage(const PlanPage &page, const QList<Issue>
                 page.continuesAnyway() ? ButtonEmphasis::Normal : ButtonEmphasis::Main);
     const int errorCount = page.blockingErrorCount();
     if (const QString notReadyReason = page.reasonNotReady(); !notReadyReason.isEmpty()) {
-        showIssue(notReadyReason, page.status().state == StepState::Error ? u"error"_s : u"hint"_s);
+        showIssue(notReadyReason, page.status().state == State::Error ? u"error"_s : u"hint"_s);
     } else if (errorCount > 0) {
         showIssue(tr("Fix %n errors to continue", nullptr, errorCount), u"error"_s);
     } else if (const QList<Issue> missingValueIssues = page.missingValueIssues();
@@ -109,9 +109,8 @@ void WizardFooter::updateButtonsForPage(const PlanPage &page, const QList<Issue>
 void WizardFooter::showRemarks(const PlanPage &page, const IssueCounts &counts)
 {
     const StepStatus status = page.status();
-    const bool showsStatus =
-        !m_nextButton->isHidden() && !page.settingPathPrefixes().isEmpty() &&
-        (status.state == StepState::Warning || status.state == StepState::Error);
+    const bool showsStatus = !m_nextButton->isHidden() && !page.settingPathPrefixes().isEmpty() &&
+                             (status.state == State::Warning || status.state == State::Error);
     QStringList remarks;
     if (showsStatus && !status.summary.isEmpty())
         remarks.append(status.summary);
@@ -119,7 +118,7 @@ void WizardFooter::showRemarks(const PlanPage &page, const IssueCounts &counts)
         remarks.append(errorAndWarningCountText(counts));
     if (remarks.isEmpty())
         return showIssue({}, {});
-    const bool hasError = counts.errors > 0 || (showsStatus && status.state == StepState::Error);
+    const bool hasError = counts.errors > 0 || (showsStatus && status.state == State::Error);
     showIssue(tr("%1 (you can continue)").arg(remarks.join(u", "_s)),
               hasError ? u"error"_s : u"warning"_s);
 }

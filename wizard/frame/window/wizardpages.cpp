@@ -106,7 +106,7 @@ Step WizardPages::stepForPage(int id, bool isDeployed)
     const PageEntry &entry = m_pageEntries[id];
     Step step{.id = entry.id,
               .title = entry.title(),
-              .status = {.state = StepState::NotVisited},
+              .status = {.state = State::NotChecked},
               .isCurrent = id == m_currentId,
               .icon = isDeployed || entry.section == StepSection::Operate ? entry.icon : QString()};
     const PlanPage *page = m_pages[id];
@@ -115,15 +115,14 @@ Step WizardPages::stepForPage(int id, bool isDeployed)
     const StepStatus pageStatus = page->status();
     const QList<Issue> issues = issuesForStep(id);
     // Review shows the problems of all steps, also of those that the user has jumped over.
-    const StepState stateIfVisited = combineStatusWithIssues(pageStatus, true, issues).state;
+    const State stateIfVisited = combineStatusWithIssues(pageStatus, true, issues).state;
     const bool isShownByReview =
         m_session.isStepVisited(u"review"_s) &&
-        (stateIfVisited == StepState::Warning || stateIfVisited == StepState::Error);
+        (stateIfVisited == State::Warning || stateIfVisited == State::Error);
     step.status = combineStatusWithIssues(
         pageStatus, isDeployed || isShownByReview || m_session.isStepVisited(entry.id), issues);
-    if (step.status.state == StepState::Complete &&
-        countIssues(page->missingValueIssues()).errors > 0)
-        step.status = {.summary = tr("Incomplete"), .state = StepState::NotVisited};
+    if (step.status.state == State::Passed && countIssues(page->missingValueIssues()).errors > 0)
+        step.status = {.summary = tr("Incomplete"), .state = State::NotChecked};
     step.isReachable = isPageReachable(id);
     step.hasPendingSettings =
         isDeployed &&

@@ -32,7 +32,7 @@ public:
 
     /// Returns whether the page applies to the current plan. The Next and Back buttons skip pages
     /// that do not apply.
-    bool isPageNeeded(int id) { return ensurePage(id)->status().state != StepState::NotNeeded; }
+    bool isPageNeeded(int id) { return ensurePage(id)->status().state != State::None; }
     /// Returns the rows of the side list. A new plan has its numbered steps, and gets those of
     /// StepSection::Operate once it has been written. A deployed cluster begins with those, and has
     /// no row for Review, which counts as a part of the first.

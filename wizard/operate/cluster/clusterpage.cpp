@@ -28,24 +28,6 @@ namespace das {
 
 namespace {
 
-StepState stepStateForStatusIcon(StatusMark mark)
-{
-    switch (mark) {
-    case StatusMark::None:
-    case StatusMark::Unknown:
-        break;
-    case StatusMark::Busy:
-        return StepState::Running;
-    case StatusMark::Passed:
-        return StepState::Complete;
-    case StatusMark::Warning:
-        return StepState::Warning;
-    case StatusMark::Error:
-        return StepState::Error;
-    }
-    return StepState::NotVisited;
-}
-
 QString activityOfCommand(HostOperation kind)
 {
     if (kind == HostOperation::Start)
@@ -138,23 +120,23 @@ ClusterPage::ClusterPage(PlanSession &session, HostAccess &access)
 StepStatus ClusterPage::status() const
 {
     if (hasOnlySampleNodes(plan()))
-        return {.summary = tr("No servers"), .state = StepState::NotNeeded};
+        return {.summary = tr("No servers"), .state = State::None};
     if (const std::optional<ServerCommand> &command = m_cluster->runningCommand())
-        return {.summary = activityOfCommand(command->kind), .state = StepState::Running};
+        return {.summary = activityOfCommand(command->kind), .state = State::Running};
     const ClusterDiagnosis &lastKnownDiagnosis = m_cluster->lastDiagnosis();
     if (!lastKnownDiagnosis.isObserved())
-        return {.summary = tr("Not observed"), .state = StepState::NotVisited};
+        return {.summary = tr("Not observed"), .state = State::NotChecked};
     const auto runningCount =
         std::ranges::count(lastKnownDiagnosis.nodes, ServerState::Running, &NodeDiagnosis::state);
     const QString summary =
         tr("%1 of %2 running").arg(runningCount).arg(lastKnownDiagnosis.nodes.size());
-    const StatusMark mark = clusterStatusMark(lastKnownDiagnosis);
+    const State mark = clusterStatusMark(lastKnownDiagnosis);
     if (!m_cluster->diagnosis().nodes.isEmpty())
-        return {.summary = summary, .state = stepStateForStatusIcon(mark)};
+        return {.summary = summary, .state = std::max(mark, State::NotChecked)};
     // The nodes have not been checked recently. Show the time of the last check, and no success
     // icon, because their state may have changed since.
     return {.summary = tr("%1 at %2").arg(summary, m_cluster->observedAt().toString(u"HH:mm"_s)),
-            .state = mark == StatusMark::Error ? StepState::Error : StepState::NotVisited};
+            .state = mark == State::Error ? State::Error : State::NotChecked};
 }
 
 void ClusterPage::stopRun()
@@ -192,7 +174,7 @@ bool ClusterPage::goToNextItem(bool forward)
         index =
             (forward ? index + 1 : std::max<qsizetype>(index, 0) + cards.size() - 1) % cards.size();
         if (state.element(cards[index].foldedIds.value(0, cards[index].id)).mark >=
-            StatusMark::Warning) {
+            State::Warning) {
             m_diagramView->setFocus(Qt::ShortcutFocusReason);
             m_diagramView->selectCard(cards[index].id);
             return true;
@@ -340,14 +322,14 @@ void ClusterPage::updateDiagram()
         shown, m_cluster->diagnosis(), event ? event->result.eventSteps : QList<TestEventStep>());
     dropStatesOfOtherServers(state, shown, plan(), session().profile());
     if (!m_cluster->isShownPlanDeployed())
-        state.elements[kEventStoreGroupId].mark = StatusMark::Unknown;
+        state.elements[kEventStoreGroupId].mark = State::NotChecked;
     const QStringList boxIds = nodeBoxIds(shown);
     const std::optional<ServerCommand> &command = m_cluster->runningCommand();
     const bool isUnderWay =
         command && (command->isConfirmed || command->kind == HostOperation::Start);
     for (qsizetype i = 0; isUnderWay && i < boxIds.size(); ++i) {
         if (shown.nodes[i].id == command->node)
-            state.elements[boxIds[i]] = {StatusMark::Busy, activityOfCommand(command->kind)};
+            state.elements[boxIds[i]] = {State::Running, activityOfCommand(command->kind)};
     }
     m_diagramView->setCluster(shown, session().profile(), state);
 }

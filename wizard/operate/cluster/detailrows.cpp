@@ -53,7 +53,8 @@ CheckRow rowForCause(const ClusterIssue &cause, const QString &shownNode,
     const QStringList paragraphs{
         joinNonEmptyTexts({cause.detail, describeIssueLocation(cause)}, u"\n"_s),
         withFullStop(cause.fix.label), consequences.join(u'\n')};
-    CheckRow row{{}, checkState(cause.severity), title, joinNonEmptyTexts(paragraphs, u"\n\n"_s)};
+    CheckRow row{
+        {}, stateForSeverity(cause.severity), title, joinNonEmptyTexts(paragraphs, u"\n\n"_s)};
     if (!cause.where.isEmpty())
         row.actions = {goToFieldAction([openField, planKey = cause.where] { openField(planKey); })};
     return row;
@@ -71,7 +72,7 @@ QList<CheckRow> rowsForUnobservedNodes(const QList<NodeDiagnosis> &nodes)
                 continue;
             }
             const QString advice = withFixInstructions(issue.detail, {issue.fix.label});
-            rows.append(rowWithIcon(statusMarkIconName(StatusMark::Unknown), issue.message,
+            rows.append(rowWithIcon(stateIconName(State::NotChecked), issue.message,
                                     joinNonEmptyTexts({advice, node.node}, u"\n"_s)));
         }
     }
@@ -165,11 +166,10 @@ QList<CheckRow> rowsForNode(const NodeDiagnosis &node, const ClusterDiagnosis &c
             rows.append(rowForCause(cause, node.node, openField));
     }
     if (node.state == ServerState::Unknown && rows.isEmpty())
-        return {rowWithIcon(statusMarkIconName(StatusMark::Unknown),
-                            Text::tr("The state is not known"))};
+        return {rowWithIcon(stateIconName(State::NotChecked), Text::tr("The state is not known"))};
     const QString details = node.details.join(u" · "_s);
     if (rows.isEmpty())
-        rows.append(rowWithIcon(statusMarkIconName(diagramStateForDiagnosis(node).mark),
+        rows.append(rowWithIcon(stateIconName(diagramStateForDiagnosis(node).mark),
                                 Text::tr("No issues were found"), details));
     else
         appendInformation(rows, Text::tr("Details"), details);
@@ -185,7 +185,7 @@ QList<CheckRow> rowsForServices(const QString &cardId, const ClusterDiagnosis &c
             continue;
         const DiagramElementState state = diagramStateForService(service, {service});
         const QStringList lines{state.status, service.message, withFullStop(service.remedy)};
-        rows.append(rowWithIcon(statusMarkIconName(state.mark), service.displayName(),
+        rows.append(rowWithIcon(stateIconName(state.mark), service.displayName(),
                                 joinNonEmptyTexts(lines, u"\n"_s)));
     }
     return rows;
@@ -200,7 +200,7 @@ QList<CheckRow> rowsForTestEventSteps(QList<TestEventStep> eventSteps)
     });
     QList<CheckRow> rows;
     for (const TestEventStep &eventStep : std::as_const(eventSteps)) {
-        rows.append(rowWithIcon(statusMarkIconName(markForEventStepOutcome(eventStep.outcome)),
+        rows.append(rowWithIcon(stateIconName(markForEventStepOutcome(eventStep.outcome)),
                                 u"%1 (%2)"_s.arg(eventStepTitle(eventStep.kind), eventStep.node),
                                 withFixInstructions(eventStep.message, {eventStep.remedy})));
     }

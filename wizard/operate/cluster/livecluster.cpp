@@ -208,7 +208,7 @@ void LiveCluster::sendTestEvent()
 void LiveCluster::forgetObservation()
 {
     m_lastKnownDiagnosis = {};
-    rememberClusterState(m_session.filePath(), m_plan, StatusMark::Unknown,
+    rememberClusterState(m_session.filePath(), m_plan, State::NotChecked,
                          QDateTime::currentDateTime());
     restartPolling();
 }
@@ -219,7 +219,7 @@ void LiveCluster::handlePlanChange()
         return;
     m_plan = m_session.plan();
     // Editing the plan mends nothing, so an error stays until the nodes are observed again.
-    if (clusterStatusMark(m_lastKnownDiagnosis) != StatusMark::Error)
+    if (clusterStatusMark(m_lastKnownDiagnosis) != State::Error)
         m_lastKnownDiagnosis = {};
     restartPolling();
 }

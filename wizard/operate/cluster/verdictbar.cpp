@@ -28,8 +28,8 @@ void VerdictBar::setVerdicts(const QList<FunctionVerdict> &verdicts)
     for (qsizetype i = 0; i < verdicts.size(); ++i) {
         const DiagramElementState state = diagramStateForVerdict(verdicts[i]);
         const Card &card = m_cards.at(i);
-        card.icon->setIcon(statusMarkIconName(state.mark));
-        card.panel->setFailed(state.mark == StatusMark::Error);
+        card.icon->setIcon(stateIconName(state.mark));
+        card.panel->setFailed(state.mark == State::Error);
         card.title->setText(verdicts[i].title());
         card.state->setText(state.status);
         card.state->setObjectName(verdicts[i].name() + u"Verdict"_s);

@@ -40,11 +40,11 @@ QStringList describeNewestBundleSet(const ClusterChange &set, const QString &fol
 
 CheckRow rowForRunOutcome(const QString &id, const Outcome &outcome)
 {
-    CheckRow row{id, CheckRow::State::Warning, outcome.headline, outcomeText(outcome)};
+    CheckRow row{id, State::Warning, outcome.headline, outcomeText(outcome)};
     if (outcome.severity == Outcome::Severity::Success)
-        row.state = CheckRow::State::Passed;
+        row.state = State::Passed;
     else if (outcome.severity == Outcome::Severity::Error)
-        row.state = CheckRow::State::Error;
+        row.state = State::Error;
     return row;
 }
 
@@ -163,7 +163,7 @@ void HistoryPage::readHistories(bool asksNodes)
         task.postToGuiThread([this, histories] { showHistories(histories); });
     });
     setHeader(heading(), {});
-    showLists({{u"reading"_s, CheckRow::State::Running, tr("Reading the backups")}}, {});
+    showLists({{u"reading"_s, State::Running, tr("Reading the backups")}}, {});
 }
 
 void HistoryPage::showHistories(const Histories &histories)
@@ -202,7 +202,7 @@ void HistoryPage::showSource(bool wasRead)
 QList<CheckRow> HistoryPage::noticesFor(const std::optional<DeploymentResult> &newest,
                                         bool isListEmpty)
 {
-    using enum CheckRow::State;
+    using enum State;
     if (newest && !newest->outcome.isComplete())
         return {rowForRunOutcome(u"failure"_s, newest->outcome)};
     if (newest && newest->hasInterruptedUndo)

@@ -18,7 +18,7 @@ class HistoryPage : public PlanPage {
 public:
     HistoryPage(PlanSession &session, HostAccess &access);
 
-    StepStatus status() const override { return {.state = StepState::NotVisited}; }
+    StepStatus status() const override { return {.state = State::NotChecked}; }
     bool hasFooter() const override { return false; }
     QString helpText() const override;
     /// Shows the `outcome` of a successful undo above the list, from when the page opens until the

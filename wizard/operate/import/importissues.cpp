@@ -118,7 +118,7 @@ CheckRow ImportIssues::rowForIssue(const Issue &issue, qsizetype index)
 {
     QStringList lines{withFixInstructions(issue.detail, issue.fix), describeIssueLocation(issue)};
     lines.removeAll({});
-    CheckRow row{u"importIssue%1"_s.arg(index), checkState(issue.severity), issue.message,
+    CheckRow row{u"importIssue%1"_s.arg(index), stateForSeverity(issue.severity), issue.message,
                  lines.join(u'\n')};
     if (issue.fix.apply)
         row.actions.append(

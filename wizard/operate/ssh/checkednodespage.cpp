@@ -124,7 +124,7 @@ void AccessPanel::showResults()
 {
     m_checkButton->setEnabled(m_hostCheck.canConnect());
     const QList<CheckRow> rows = hostCheckRows(m_hostCheck, m_page);
-    const bool hasResults = rows.size() > 1 || rows.first().state != CheckRow::State::NotChecked;
+    const bool hasResults = rows.size() > 1 || rows.first().state != State::NotChecked;
     m_list->setRows(rows);
     m_results->setVisible(hasResults && m_form->advancedButton()->isChecked());
     m_timeLabel->setVisible(!m_hostCheck.hosts().isEmpty());
@@ -154,10 +154,9 @@ StepStatus CheckedNodesPage::status() const
         }));
     };
     if (const int errorCount = hostCount(Severity::Error); errorCount > 0)
-        return {tr("%n hosts are not ready", nullptr, errorCount), StepState::Error,
-                status.subject};
+        return {tr("%n hosts are not ready", nullptr, errorCount), State::Error, status.subject};
     if (const int warningCount = hostCount(Severity::Warning); warningCount > 0)
-        return {tr("%n hosts have warnings", nullptr, warningCount), StepState::Warning,
+        return {tr("%n hosts have warnings", nullptr, warningCount), State::Warning,
                 status.subject};
     return status;
 }
@@ -196,7 +195,7 @@ void CheckedNodesPage::showHostStates()
     }
     for (const CheckedHost &host : m_hostCheck.hosts()) {
         if (!host.issues.isEmpty())
-            states.insert(host.node, {severityIconName(host.issues.first().severity),
+            states.insert(host.node, {severityName(host.issues.first().severity),
                                       host.issues.first().summary});
         else if (host.isChecked)
             states.insert(host.node, {u"ok"_s, tr("Ready")});

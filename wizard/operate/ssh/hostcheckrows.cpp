@@ -72,7 +72,7 @@ CheckRow rowForHostIssueGroup(const HostIssueGroup &group, NodeCheck &check, Pla
     if (group.issue.remedy == HostIssue::Remedy::TrustHostKey)
         details.prepend(NodeCheck::tr("Compare the fingerprints with those of the hosts."));
     return {{},
-            checkState(group.issue.severity),
+            stateForSeverity(group.issue.severity),
             Text::tr("%1: %2").arg(nodes, group.issue.summary),
             details.join(u'\n'),
             actionsForHostIssue(group.issue, check, page)};
@@ -82,7 +82,7 @@ CheckRow rowForHostIssueGroup(const HostIssueGroup &group, NodeCheck &check, Pla
 
 QList<CheckRow> hostCheckRows(NodeCheck &check, PlanPage &page)
 {
-    using enum CheckRow::State;
+    using enum State;
     const QString summaryId = u"hosts"_s;
     if (check.state() == NodeCheck::State::Running)
         return {{summaryId, Running, NodeCheck::tr("Checking the hosts")}};

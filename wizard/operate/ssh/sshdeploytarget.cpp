@@ -212,33 +212,32 @@ void SshDeployTarget::addLastHostCheck(QList<CheckRow> &rows)
 QList<CheckRow> SshDeployTarget::checkRows()
 {
     if (const QString reason = reasonImpossible(); !reason.isEmpty())
-        return {{u"hosts"_s, CheckRow::State::Error, tr("This plan cannot be deployed over SSH"),
-                 reason}};
+        return {{u"hosts"_s, State::Error, tr("This plan cannot be deployed over SSH"), reason}};
     QList<CheckRow> rows = hostCheckRows(m_nodeCheck, page());
     if (m_skipsHostChecks && m_nodeCheck.state() == NodeCheck::State::Passed)
-        rows = {{u"hosts"_s, CheckRow::State::Warning, tr("The host check is skipped"),
+        rows = {{u"hosts"_s, State::Warning, tr("The host check is skipped"),
                  tr("Servers may fail to start or to join.")}};
     if (const std::optional<CheckAction> skip = skipAction())
         rows.first().actions.append(*skip);
     for (const QString &failure : m_nodeCheck.result().failedTests)
         rows.append({.id = u"outage:"_s + failure,
-                     .state = CheckRow::State::Error,
+                     .state = State::Error,
                      .title = failure,
                      .isOfService = true});
     if (m_hasUnreachableFormerNodes)
         rows.append({.id = u"formerNodes"_s,
-                     .state = CheckRow::State::Hint,
+                     .state = State::Hint,
                      .title = tr("Some removed nodes cannot be reached"),
                      .field = m_giveUpCheckBox});
     if (m_rollingCheckBox->isChecked() || m_stopsAllServers)
         rows.append({.id = u"fullStop"_s,
-                     .state = CheckRow::State::Hint,
+                     .state = State::Hint,
                      .title = m_rollingCheckBox->isChecked()
                                   ? tr("The cluster keeps running")
                                   : tr("The cluster pauses for some minutes"),
                      .field = m_rollingCheckBox});
     if (!m_skippedNodeIds.isEmpty())
-        rows.append({u"skippedNodes"_s, CheckRow::State::Warning,
+        rows.append({u"skippedNodes"_s, State::Warning,
                      tr("These nodes are skipped: %1").arg(m_skippedNodeIds.join(u", "_s))});
     return rows + rowsForChangesToHosts();
 }
@@ -275,7 +274,7 @@ QList<CheckRow> SshDeployTarget::rowsForChangesToHosts() const
         sentences.append(tr("Each server becomes a systemd service."));
     if (sentences.isEmpty() || session().deploymentState().isKnownAsDeployed())
         return {};
-    return {{u"changesToHosts"_s, CheckRow::State::Hint,
+    return {{u"changesToHosts"_s, State::Hint,
              tr("With root or sudo, the deployment also changes the hosts"), sentences.join(u' ')}};
 }
 
@@ -404,7 +403,7 @@ void SshDeployTarget::finishCompleted(const DeploymentResult &deployment)
     DeployResult result = resultForOutcome(deployment.outcome);
     result.isFirstDeployment = !hasDeployedNodes(m_confirmedReview);
     result.stepsHeading = tr("What was done, and what comes next");
-    result.steps = {{u"deployed"_s, CheckRow::State::Passed,
+    result.steps = {{u"deployed"_s, State::Passed,
                      tr("%n nodes have the settings of the plan", nullptr, count())}};
     if (deployment.outcome.severity != Outcome::Severity::Success)
         result.steps.append(

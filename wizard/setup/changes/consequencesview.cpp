@@ -112,7 +112,7 @@ void ConsequencesView::showReview(const Review &review, const ClusterPlan &plan,
     m_restartLabel->setVisible(!m_restartLabel->text().isEmpty());
     QList<CheckRow> rows = rowsOfActions(review, plan);
     for (const QString &remark : review.remarks() + review.laterSteps)
-        rows.append({u"remark%1"_s.arg(rows.size()), CheckRow::State::Hint, remark});
+        rows.append({u"remark%1"_s.arg(rows.size()), State::Hint, remark});
     m_remarks->setRows(rows);
     m_remarks->setVisible(!rows.isEmpty());
     setVisible(!m_restartLabel->isHidden() || !rows.isEmpty());

@@ -27,7 +27,7 @@ constexpr qreal kPasswordPopoverWidthChars = 64;
 bool isSuccessfulSignIn(const ProbeReport &report)
 {
     return report.check == CheckId::SignIn &&
-           (report.status == ProbeStatus::Passed || report.status == ProbeStatus::Warned);
+           (report.status == State::Passed || report.status == State::Warning);
 }
 
 } // namespace
@@ -141,7 +141,7 @@ void PasswordChange::showTestResult()
         return;
     m_isTesting = false;
     const QList<ProbeReport> reports = tests.reports(connectionTestNames());
-    const auto failure = std::ranges::find(reports, ProbeStatus::Failed, &ProbeReport::status);
+    const auto failure = std::ranges::find(reports, State::Error, &ProbeReport::status);
     if (failure != reports.end())
         return showTestStatus(
             tr("The test failed, so the nodes keep their password. %1").arg(failure->summary));

@@ -124,7 +124,7 @@ StepStatus DatabasesPage::status() const
     for (const DatabaseConnection &connection : connections) {
         if (isBlankConnection(connection, plan()))
             return {.summary = Text::tr("The %1 host is missing").arg(connection.type->title),
-                    .state = StepState::NotVisited};
+                    .state = State::NotChecked};
         titles.append(connection.type->title);
     }
     titles.removeDuplicates();
@@ -369,7 +369,7 @@ void DatabasesPage::loadDatabaseTableHeader(const ClusterPlan &plan)
         names += server.readiness.names;
     const bool areAllReady =
         !servers.isEmpty() && std::ranges::all_of(servers, [](const ServiceStatus &server) {
-            return server.readiness.state() == ReadinessRow::State::Ok;
+            return server.readiness.isReady();
         });
     if (names.isEmpty()) {
         for (const PlannedDatabase &database : plannedDatabases(plan))
@@ -379,7 +379,7 @@ void DatabasesPage::loadDatabaseTableHeader(const ClusterPlan &plan)
                                             ? tr("%n databases exist", nullptr, int(names.size()))
                                             : tr("%n databases", nullptr, int(names.size())));
     } else {
-        m_databasesIcon->setIcon(stepIconName(StepState::Warning));
+        m_databasesIcon->setIcon(stateIconName(State::Warning));
         m_databaseTableHeading->setText(statusWithServices({}, servers).summary);
     }
 

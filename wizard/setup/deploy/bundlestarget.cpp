@@ -84,14 +84,14 @@ QList<CheckRow> BundlesTarget::checkRows()
         rows.append(rowForImpossibleComparison(tr("The bundles cannot be created yet")));
     if (isFolderOfOtherPlan())
         rows.append({u"folderOfOtherPlan"_s,
-                     CheckRow::State::Error,
+                     State::Error,
                      tr("The folder contains the bundles of another plan"),
                      {},
                      {{tr("Choose another folder"), u"goToBundleFolderButton"_s,
                        [this] { m_folder->setFocus(); }, true}}});
     else if (const QFileInfoList existing = existingBundles();
              !existing.isEmpty() && !changes().review().earlierBundles)
-        rows.append({u"replacedBundles"_s, CheckRow::State::Hint,
+        rows.append({u"replacedBundles"_s, State::Hint,
                      tr("%n bundles of %1 will be replaced", nullptr, int(existing.size()))
                          .arg(existing.first().lastModified().toString(u"yyyy-MM-dd HH:mm"_s))});
     return rows + rowsForSecretWarnings() + rowsForUncontactedHosts();
@@ -101,7 +101,7 @@ QList<CheckRow> BundlesTarget::rowsForSecretWarnings() const
 {
     QList<CheckRow> rows;
     for (const QString &warning : changes().details().secretWarnings)
-        rows.append({u"replacedSecret%1"_s.arg(rows.size()), CheckRow::State::Warning,
+        rows.append({u"replacedSecret%1"_s.arg(rows.size()), State::Warning,
                      tr("The bundles replace a password or the key"), warning});
     return rows;
 }
@@ -248,7 +248,7 @@ void BundlesTarget::finishWriting(const Result<BundleResult> &bundles)
                                                     tr("The folder has not changed.")});
     emit finished(DeployPhase::Failed,
                   {.headline = tr("The bundles were not created"),
-                   .problems = {{u"cause"_s, CheckRow::State::Error, bundles.error().text()}},
+                   .problems = {{u"cause"_s, State::Error, bundles.error().text()}},
                    .hasFailed = true});
 }
 

@@ -49,7 +49,7 @@ public:
         setAccessibleName(spokenText(row));
         setAccessibleDescription(withoutMnemonic(link.text));
         setToolTip(QString(row.detail + u'\n' + accessibleDescription()).trimmed());
-        m_icon->setIcon(row.icon.isEmpty() ? checkIconName(row.state) : row.icon);
+        m_icon->setIcon(row.icon.isEmpty() ? stateIconName(row.state) : row.icon);
         updateGeometry();
         update();
     }
@@ -138,7 +138,7 @@ void CauseList::setRows(QList<CheckRow> rows)
     if (rows.size() > kMaxCauseLines) {
         const int hiddenCount = int(rows.size()) - kMaxCauseLines + 1;
         rows.resize(kMaxCauseLines - 1);
-        rows.append({u"more"_s, CheckRow::State::Hint,
+        rows.append({u"more"_s, State::Hint,
                      ReadinessPanel::tr("%n more rows follow when those above are resolved",
                                         nullptr, hiddenCount)});
     }

@@ -36,8 +36,7 @@ namespace {
 void addUnmetNeeds(DeployResult &result, const QList<CheckRow> &needs)
 {
     result.problems = needs + result.problems;
-    if (const auto count =
-            int(std::ranges::count(result.problems, CheckRow::State::Error, &CheckRow::state)))
+    if (const auto count = int(std::ranges::count(result.problems, State::Error, &CheckRow::state)))
         result.headline =
             DeployPage::tr("The files were written, but %n errors remain", nullptr, count);
 }
@@ -161,13 +160,13 @@ StepStatus DeployPage::status() const
     if (phase() == DeployPhase::Writing)
         return m_run->status();
     if (m_run->hasEnded() && m_resultView->result().hasFailed)
-        return {.summary = tr("Failed"), .state = StepState::Error};
+        return {.summary = tr("Failed"), .state = State::Error};
     if (phase() == DeployPhase::Asking || isUndoing())
-        return {.state = StepState::NotVisited};
+        return {.state = State::NotChecked};
     if (phase() == DeployPhase::Written)
         return m_resultView->status();
     // The other steps show their issues, and the review of a hidden page is not up to date.
-    return isVisible() ? m_review->status(*m_target) : StepStatus{.state = StepState::NotVisited};
+    return isVisible() ? m_review->status(*m_target) : StepStatus{.state = State::NotChecked};
 }
 
 QString DeployPage::reasonNotReady() const
@@ -553,7 +552,7 @@ void DeployPage::savePasswordsAndDeploy()
             return page->m_run->finish(
                 DeployPhase::Failed,
                 {.headline = tr("The generated passwords are not saved, so nothing was deployed"),
-                 .problems = {{u"cause"_s, CheckRow::State::Error, saved.error().text()}},
+                 .problems = {{u"cause"_s, State::Error, saved.error().text()}},
                  .hasFailed = true});
         target->confirm([page](bool isConfirmed) {
             if (isConfirmed && page->reasonNotReady().isEmpty())

@@ -36,7 +36,7 @@ QList<CheckRow> DeployRisks::rowsFor(const Review &review)
                             const QString &detail) {
         m_requiredCheckBoxes.append(checkBox);
         rows.append({.id = u"row-"_s + checkBox->objectName(),
-                     .state = CheckRow::State::Warning,
+                     .state = State::Warning,
                      .title = title,
                      .detail = detail,
                      .field = checkBox});

@@ -10,7 +10,7 @@ DeployRun::DeployRun()
 StepStatus DeployRun::status() const
 {
     return {.summary = tr("%1 of %2").arg(m_completedCount).arg(m_target->count()),
-            .state = StepState::Running};
+            .state = State::Running};
 }
 
 void DeployRun::start(DeployTarget &target)

@@ -27,8 +27,7 @@ QList<CheckRow> rowsForHandover(const ClusterPlan &plan, const RemainingWork &wo
     QList<CheckRow> rows;
     for (const HandoverStep &step : handoverSteps(plan, work)) {
         CheckRow row{u"step%1"_s.arg(rows.size()),
-                     step.isDone() ? CheckRow::State::Passed : CheckRow::State::NotChecked,
-                     step.title, step.task};
+                     step.isDone() ? State::Passed : State::NotChecked, step.title, step.task};
         for (const QString &name : step.clusterFiles)
             row.chips.append({.text = name, .path = clusterFolder.filePath(name)});
         for (const QString &id : step.nodes.size() < plan.nodes.size() ? step.nodes : QStringList())
@@ -48,10 +47,10 @@ QList<CheckRow> rowsForHandover(const ClusterPlan &plan, const RemainingWork &wo
 QList<CheckRow> rowsForTakingBack()
 {
     return {
-        {u"undo"_s, CheckRow::State::NotChecked, DeployTarget::tr("Undo the change on each node"),
+        {u"undo"_s, State::NotChecked, DeployTarget::tr("Undo the change on each node"),
          DeployTarget::tr("UPDATE.txt has the command under \"TO TAKE THE CHANGE BACK\". The nodes "
                           "then restart as they did for the change.")},
-        {u"plan"_s, CheckRow::State::NotChecked, DeployTarget::tr("Restore the values in the plan"),
+        {u"plan"_s, State::NotChecked, DeployTarget::tr("Restore the values in the plan"),
          DeployTarget::tr("Otherwise the next deployment brings the change back.")}};
 }
 
@@ -63,19 +62,19 @@ DeployResult resultForOutcome(const Outcome &outcome)
                         .summary = outcome.details.join(u'\n'),
                         .hasFailed = outcome.severity == Outcome::Severity::Error};
     if (!outcome.cause.isEmpty())
-        result.problems = {{u"cause"_s, CheckRow::State::Error, outcome.cause}};
+        result.problems = {{u"cause"_s, State::Error, outcome.cause}};
     return result;
 }
 
 StepStatus statusWithProblems(const StepStatus &status, const QList<CheckRow> &problems)
 {
-    const IssueCounts counts{
-        .errors = std::ranges::count(problems, CheckRow::State::Error, &CheckRow::state),
-        .warnings = std::ranges::count(problems, CheckRow::State::Warning, &CheckRow::state)};
+    const IssueCounts counts{.errors = std::ranges::count(problems, State::Error, &CheckRow::state),
+                             .warnings =
+                                 std::ranges::count(problems, State::Warning, &CheckRow::state)};
     if (counts.errors + counts.warnings == 0)
         return status;
     return {.summary = errorAndWarningCountText(counts),
-            .state = counts.errors > 0 ? StepState::Error : StepState::Warning};
+            .state = counts.errors > 0 ? State::Error : State::Warning};
 }
 
 DeployTarget::DeployTarget(DeployPage &page, PlanSession &session,
@@ -165,7 +164,7 @@ QList<CheckRow> DeployTarget::rowsForUncontactedHosts() const
 
 CheckRow DeployTarget::rowForImpossibleComparison(const QString &title) const
 {
-    CheckRow row{kComparisonRowId, CheckRow::State::Error, title, changes().error().text()};
+    CheckRow row{kComparisonRowId, State::Error, title, changes().error().text()};
     if (const QString step = changes().stepIdForFixingError(); !step.isEmpty())
         row.actions.append({tr("Go to %1").arg(stepTitle(step)), u"goToStepButton"_s,
                             [this, step] { emit m_page.stepRequested(step); }});

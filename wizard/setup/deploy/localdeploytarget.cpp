@@ -235,7 +235,7 @@ QList<CheckRow> LocalDeployTarget::checkRows()
     if (const QStringList skipped = nodesIn(FolderState::NotChosen);
         !skipped.isEmpty() && !hasNoFolder())
         rows.append({u"skippedFolders"_s,
-                     CheckRow::State::Warning,
+                     State::Warning,
                      tr("%n nodes have no folder and are skipped", nullptr, int(skipped.size())),
                      {},
                      {goToFolderAction(skipped.first())}});
@@ -262,14 +262,14 @@ QList<CheckRow> LocalDeployTarget::rowsForRefusedFolders()
             nodesByReason[row.text].append(row.node);
         else if (issue->severity != Severity::Error)
             rows.append({issueRowId(*issue),
-                         CheckRow::State::Error,
+                         State::Error,
                          issue->message,
                          row.text,
                          {goToFolderAction(row.node)}});
     }
     for (const auto &[reason, nodes] : nodesByReason.asKeyValueRange())
         rows.append({u"refusedFolder:"_s + reason,
-                     CheckRow::State::Error,
+                     State::Error,
                      tr("Cannot change %1").arg(joinNamesUpTo(nodes, kMaxNamedNodes)),
                      reason,
                      {goToFolderAction(nodes.first())}});
@@ -284,7 +284,7 @@ QList<CheckRow> LocalDeployTarget::rowsForGuessedFolders()
     for (const FolderRow &row : m_folders->rows()) {
         if (row.state == FolderState::Guessed)
             rows.append({.id = u"guessedFolder:"_s + row.node,
-                         .state = CheckRow::State::Warning,
+                         .state = State::Warning,
                          .title = row.text,
                          .actions = {goToFolderAction(row.node)},
                          .icon = u"differs"_s});
@@ -384,8 +384,7 @@ void LocalDeployTarget::finish(const DeploymentResult &deployment)
         return emit finished(result.hasFailed ? DeployPhase::Failed : DeployPhase::Stopped, result);
     for (const NodeProgress &node : deployment.nodes) {
         for (const QString &warning : node.warnings)
-            result.problems.append({u"warning:%1"_s.arg(result.problems.size()),
-                                    CheckRow::State::Warning,
+            result.problems.append({u"warning:%1"_s.arg(result.problems.size()), State::Warning,
                                     tr("%1: %2").arg(node.node, warning)});
     }
     if (const int count = countNodesAt(deployment, DeploymentStep::Configured); count > 0)

@@ -33,7 +33,7 @@ const QString kJarsRowId = u"missingJars"_s;
 
 bool isMissingRow(const CheckRow &row)
 {
-    return row.state == CheckRow::State::NotChecked || row.state == CheckRow::State::Running;
+    return row.state == State::NotChecked || row.state == State::Running;
 }
 
 QString objectNameOfPasswordField(const QString &name)
@@ -211,9 +211,9 @@ QList<CheckRow> MissingView::unmetNeeds() const
     if (!isMissing(kJarsRowId))
         return {};
     if (m_lacksDriver)
-        return {{kJarsRowId, CheckRow::State::Error, tr("The database driver is missing"),
+        return {{kJarsRowId, State::Error, tr("The database driver is missing"),
                  tr("The servers do not start without it.")}};
-    return {{kJarsRowId, CheckRow::State::Warning, tr("The Subversion client is missing"),
+    return {{kJarsRowId, State::Warning, tr("The Subversion client is missing"),
              tr("The nodes do not share their applications without it.")}};
 }
 
@@ -246,11 +246,11 @@ bool MissingView::isSentByColleague(const QString &passwordName) const
 
 CheckRow MissingView::packRow(const DeployTarget &target)
 {
-    CheckRow row{kPackRowId, CheckRow::State::Passed, tr("Product pack"),
+    CheckRow row{kPackRowId, State::Passed, tr("Product pack"),
                  withTildeForHome(m_session.resolvePath(m_session.plan().source))};
     if (!target.lacksProductPack() || m_session.profile() == nullptr)
         return row;
-    row.state = CheckRow::State::NotChecked;
+    row.state = State::NotChecked;
     row.detail = m_refusals.value(
         kPackRowId, tr("Choose the zip of %1 from WSO2.").arg(m_session.profile()->title));
     row.actions = {{tr("Choose the zip..."), u"chooseMissingPackButton"_s, [this] {
@@ -276,7 +276,7 @@ CheckRow MissingView::passwordRow(const QString &name, const Readiness &readines
                  .field = field};
     if (!m_session.secrets().contains(name))
         return row;
-    row.state = CheckRow::State::Hint;
+    row.state = State::Hint;
     row.detail = generatedPasswordNames(plan).contains(name)
                      ? m_session.generatedPasswords().storageLocationMessage(name)
                      : tr("It is entered, but not tested.");
@@ -284,13 +284,13 @@ CheckRow MissingView::passwordRow(const QString &name, const Readiness &readines
         if (!service.passwordNames.contains(name))
             continue;
         if (service.action() == ReadinessRow::Action::CorrectPassword) {
-            row.state = CheckRow::State::NotChecked;
-            row.icon = checkIconName(CheckRow::State::Error);
+            row.state = State::NotChecked;
+            row.icon = stateIconName(State::Error);
             row.detail = tr("The server has refused it.");
             break;
         }
         if (hasSignedIn(m_session, service)) {
-            row.state = CheckRow::State::Passed;
+            row.state = State::Passed;
             row.detail = tr("The server accepts it.");
         }
     }
@@ -299,7 +299,7 @@ CheckRow MissingView::passwordRow(const QString &name, const Readiness &readines
 
 CheckRow MissingView::keyRow()
 {
-    CheckRow row{kKeyRowId, CheckRow::State::Passed, tr("The cluster's key and passwords")};
+    CheckRow row{kKeyRowId, State::Passed, tr("The cluster's key and passwords")};
     const auto isAwaited = [this](const QString &name) {
         return isSentByColleague(name) && !m_session.secrets().contains(name);
     };
@@ -309,7 +309,7 @@ CheckRow MissingView::keyRow()
         lacksKeystore ? generatedPasswordNames(m_session.plan()) : m_passwordNames, isAwaited);
     if (!lacksKeystore && !lacksPasswords)
         return row;
-    row.state = CheckRow::State::NotChecked;
+    row.state = State::NotChecked;
     row.detail =
         m_refusals.value(kKeyRowId, requestForFiles(m_session, lacksKeystore, lacksPasswords));
     if (lacksPasswords && isSecretsFileExposed(m_session)) {
@@ -337,13 +337,13 @@ CheckRow MissingView::keyRow()
 
 CheckRow MissingView::foreignJarsRow()
 {
-    CheckRow row{kForeignJarsRowId, CheckRow::State::Passed, tr("Jars that the plan names")};
+    CheckRow row{kForeignJarsRowId, State::Passed, tr("Jars that the plan names")};
     QStringList names;
     for (const QString &path : foreignJarPaths(m_session))
         names.append(QFileInfo(path).fileName());
     if (names.isEmpty())
         return row;
-    row.state = CheckRow::State::NotChecked;
+    row.state = State::NotChecked;
     row.detail = tr("This computer cannot read %1.").arg(names.join(u", "_s));
     row.actions = {{tr("Get them again"), u"replaceJarsButton"_s, [this] { removeForeignJars(); }}};
     return row;
@@ -352,13 +352,13 @@ CheckRow MissingView::foreignJarsRow()
 CheckRow MissingView::jarsRow(const DeployTarget &target, const Readiness &readiness)
 {
     const auto shown = std::ranges::find(m_list->rows(), kJarsRowId, &CheckRow::id);
-    CheckRow row{kJarsRowId, CheckRow::State::Passed,
+    CheckRow row{kJarsRowId, State::Passed,
                  shown == m_list->rows().end() ? QString() : shown->title};
     if (!target.mayNodesLackJars() || readiness.missingJarNames().isEmpty())
         return row;
     const CheckRow jars = m_jars->row(target.packs());
     row.title = titleOfMissingJars(readiness);
-    row.state = isDownloading() ? CheckRow::State::Running : CheckRow::State::NotChecked;
+    row.state = isDownloading() ? State::Running : State::NotChecked;
     row.detail = isDownloading() ? jars.title : jars.detail;
     // The first action is the button, which ends the row.
     for (CheckAction action : jars.actions) {

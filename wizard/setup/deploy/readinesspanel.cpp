@@ -27,26 +27,24 @@ namespace das {
 
 namespace {
 
-using RowState = CheckRow::State;
-
-int countRows(const QList<CheckRow> &rows, RowState state)
+int countRows(const QList<CheckRow> &rows, State state)
 {
     return int(std::ranges::count(rows, state, &CheckRow::state));
 }
 
 QList<CheckRow> errorsAmong(QList<CheckRow> rows)
 {
-    rows.removeIf([](const CheckRow &row) { return row.state != RowState::Error; });
+    rows.removeIf([](const CheckRow &row) { return row.state != State::Error; });
     return rows;
 }
 
 int displayRank(const CheckRow &row)
 {
     if (row.isProblem())
-        return row.state == RowState::Error ? 0 : 1;
-    if (row.state == RowState::Passed)
+        return row.state == State::Error ? 0 : 1;
+    if (row.state == State::Passed)
         return 2;
-    return row.state == RowState::Hint ? 4 : 3;
+    return row.state == State::Hint ? 4 : 3;
 }
 
 bool needsDetails(const CheckRow &row)
@@ -60,7 +58,7 @@ QStringList hostsOfFailedTests(const ConnectionTests &tests)
 {
     QStringList hosts;
     for (const ProbeReport &report : tests.reports()) {
-        if (report.status == ProbeStatus::Failed && report.probe != kHostsProbeName)
+        if (report.status == State::Error && report.probe != kHostsProbeName)
             hosts.append(report.target.contains("://"_L1) ? QUrl(report.target).host()
                                                           : report.target.section(u':', 0, -2));
     }
@@ -159,8 +157,8 @@ void ReadinessPanel::refresh(DeployTarget &target, bool showsRemarks)
         m_failedTests.append(row.title);
     showDeviations();
     showRows(errorsAmong(blockingRows), withPassedServicesFolded(rows));
-    showTestState(countRows(m_rows, RowState::Error) > 0 ? headingForErrors(testRows)
-                                                         : headingWithoutErrors(rows));
+    showTestState(countRows(m_rows, State::Error) > 0 ? headingForErrors(testRows)
+                                                      : headingWithoutErrors(rows));
 }
 
 QList<CheckRow> ReadinessPanel::detailedRows() const
@@ -176,8 +174,8 @@ QString ReadinessPanel::problemCountText() const
 {
     const auto guessCount = int(std::ranges::count(m_rows, "differs"_L1, &CheckRow::icon));
     QStringList counts{
-        errorAndWarningCountText({.errors = countRows(m_rows, RowState::Error),
-                                  .warnings = countRows(m_rows, RowState::Warning) - guessCount})};
+        errorAndWarningCountText({.errors = countRows(m_rows, State::Error),
+                                  .warnings = countRows(m_rows, State::Warning) - guessCount})};
     if (const int questionCount = m_deviations->count() + guessCount; questionCount > 0)
         counts.append(tr("%n questions", nullptr, questionCount));
     counts.removeAll(QString());
@@ -191,11 +189,11 @@ QList<CheckRow> ReadinessPanel::unmetNeeds(bool includesUntested) const
     for (const CheckRow &row : m_needs) {
         if (row.isProblem() && std::ranges::count(rows, row.id, &CheckRow::id) == 0)
             rows.append({row.id, row.state, row.title, row.detail});
-        else if (row.state == RowState::NotChecked && includesUntested)
+        else if (row.state == State::NotChecked && includesUntested)
             untested += {withFullStop(row.title), row.detail};
     }
     if (!untested.isEmpty())
-        rows.append({u"untested"_s, RowState::Warning, tr("Not everything was tested"),
+        rows.append({u"untested"_s, State::Warning, tr("Not everything was tested"),
                      untested.join(u' ').simplified()});
     std::ranges::stable_sort(rows, {}, displayRank);
     return rows;
@@ -247,13 +245,13 @@ QList<CheckRow> ReadinessPanel::rowsForPasswordsOfNodes(const Readiness &readine
 {
     QList<CheckRow> rows;
     for (const QString &name : namesOf(comparison.passwords, Password::State::Differing)) {
-        CheckRow row{u"otherPassword:"_s + name, RowState::Hint,
+        CheckRow row{u"otherPassword:"_s + name, State::Hint,
                      tr("The nodes keep another %1 password than the one on this computer")
                          .arg(serviceTitlesForPasswords(m_session.plan(), {name}))};
         if (std::ranges::any_of(readiness.rows, [&](const ReadinessRow &service) {
                 return service.passwordNames.contains(name) && hasSignedIn(m_session, service);
             })) {
-            row.state = RowState::Warning;
+            row.state = State::Warning;
             row.detail = tr("The server accepts yours, so it may refuse theirs.");
             row.actions = {{tr("Give the nodes this password"), u"deployPasswordButton"_s,
                             [this, name] { m_session.setPasswordIsNew(name, true); }}};
@@ -278,7 +276,7 @@ CheckRow ReadinessPanel::rowForPasswordChange()
     const QString buttonName = u"changePasswordButton"_s;
     if (const QStringList &names = m_session.newPasswordNames(); !names.isEmpty())
         return {id,
-                RowState::Hint,
+                State::Hint,
                 tr("The nodes get the new %1 password")
                     .arg(serviceTitlesForPasswords(m_session.plan(), names)),
                 {},
@@ -290,7 +288,7 @@ CheckRow ReadinessPanel::rowForPasswordChange()
         m_passwordChangePopover->open(m_testButton);
     };
     return {id,
-            RowState::Hint,
+            State::Hint,
             tr("The nodes keep their passwords"),
             {},
             {{tr("Change &password..."), buttonName, openPopover, true}}};
@@ -301,7 +299,7 @@ QList<CheckRow> ReadinessPanel::rowsForComparison(const Review &comparison, bool
     QList<CheckRow> rows;
     if (const std::optional<PastDeployment> &last = comparison.lastDeployment;
         last && !comparison.revertedKeys.isEmpty()) {
-        CheckRow row{u"behind"_s, RowState::Warning, tr("This plan lacks a deployed change"),
+        CheckRow row{u"behind"_s, State::Warning, tr("This plan lacks a deployed change"),
                      tr("Deploying it would revert that change. Last deployment: %1.")
                          .arg(last->timeAndAuthor())};
         if (last->plan)
@@ -315,7 +313,7 @@ QList<CheckRow> ReadinessPanel::rowsForComparison(const Review &comparison, bool
         rows.append(row);
     }
     for (const QString &remark : showsRemarks ? comparison.remarks() : QStringList())
-        rows.append({u"remark:"_s + remark, RowState::Hint, remark});
+        rows.append({u"remark:"_s + remark, State::Hint, remark});
     return rows;
 }
 
@@ -335,7 +333,7 @@ QList<CheckRow> ReadinessPanel::rowsForIssues(QList<Issue> issues) const
     for (const Issue &issue : std::as_const(issues)) {
         if (foldedRules.contains(issue.id))
             continue;
-        CheckRow row{issueRowId(issue), checkState(issue.severity), issue.message,
+        CheckRow row{issueRowId(issue), stateForSeverity(issue.severity), issue.message,
                      withFixInstructions(issue.detail, issue.fix)};
         if (const auto count = int(std::ranges::count(issues, issue.id, &Issue::id));
             count > kMaxRowsOfRule) {
@@ -353,7 +351,7 @@ QList<CheckRow> ReadinessPanel::rowsForIssues(QList<Issue> issues) const
 QList<CheckRow> ReadinessPanel::withPassedServicesFolded(QList<CheckRow> rows)
 {
     const auto isFoldable = [](const CheckRow &row) {
-        return row.isOfService && row.state == RowState::Passed;
+        return row.isOfService && row.state == State::Passed;
     };
     const auto count = int(std::ranges::count_if(rows, isFoldable));
     if (count == 0)
@@ -370,7 +368,7 @@ QList<CheckRow> ReadinessPanel::withPassedServicesFolded(QList<CheckRow> rows)
                               ? tr("%n services respond", nullptr, count)
                               : tr("%n other services respond", nullptr, count);
     const qsizetype firstIndex = std::ranges::find_if(rows, isFoldable) - rows.begin();
-    rows.insert(firstIndex, {u"passedServices"_s, RowState::Passed, title, {}, {toggle}});
+    rows.insert(firstIndex, {u"passedServices"_s, State::Passed, title, {}, {toggle}});
     if (!m_showsPassedServices)
         rows.removeIf(isFoldable);
     return rows;
@@ -422,11 +420,10 @@ void ReadinessPanel::showDeviations()
 /// or if all are issues of the plan.
 QString ReadinessPanel::headingForErrors(const QList<CheckRow> &testRows) const
 {
-    const int count = countRows(m_rows, RowState::Error);
+    const int count = countRows(m_rows, State::Error);
     const auto hasAllErrors = [this](const QList<CheckRow> &rows) {
         return std::ranges::all_of(m_rows, [&rows](const CheckRow &row) {
-            return row.state != RowState::Error ||
-                   std::ranges::count(rows, row.id, &CheckRow::id) > 0;
+            return row.state != State::Error || std::ranges::count(rows, row.id, &CheckRow::id) > 0;
         });
     };
     if (hasAllErrors(testRows))
@@ -440,17 +437,17 @@ QString ReadinessPanel::headingForErrors(const QList<CheckRow> &testRows) const
 QString ReadinessPanel::headingWithoutErrors(const QList<CheckRow> &rows) const
 {
     const ConnectionTestCounts counts = m_tests.counts();
-    if (counts.runningCount > 0 || countRows(rows, RowState::Running) > 0)
+    if (counts.runningCount > 0 || countRows(rows, State::Running) > 0)
         return tr("Testing...");
     if (const QString problems = problemCountText(); !problems.isEmpty())
         return problems;
-    const bool hasAnyPassed = countRows(rows, RowState::Passed) > 0;
+    const bool hasAnyPassed = countRows(rows, State::Passed) > 0;
     if (!hasAnyPassed && !counts.lastTestEndedAt.isValid())
         return tr("Nothing was tested");
     if (!hasAnyPassed || counts.stoppedCount > 0)
         return tr("Not everything was tested");
-    return countRows(rows, RowState::NotChecked) > 0 ? tr("No test has failed")
-                                                     : tr("All tests passed");
+    return countRows(rows, State::NotChecked) > 0 ? tr("No test has failed")
+                                                  : tr("All tests passed");
 }
 
 void ReadinessPanel::showTestState(const QString &heading)

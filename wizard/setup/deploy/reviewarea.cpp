@@ -112,7 +112,7 @@ void ReviewArea::offerTabs(const DeployTarget &target)
 
 bool ReviewArea::hasBlockingDetails(const DeployTarget &target) const
 {
-    return std::ranges::count(m_details->rows(), CheckRow::State::Error, &CheckRow::state) > 0 &&
+    return std::ranges::count(m_details->rows(), State::Error, &CheckRow::state) > 0 &&
            !target.reasonNotReady().isEmpty();
 }
 
@@ -132,7 +132,7 @@ void ReviewArea::showQuestion(const RunQuestion &question)
 
 void ReviewArea::showNotice(const QString &text)
 {
-    m_notice->setRows({{u"notice"_s, CheckRow::State::Hint, text}});
+    m_notice->setRows({{u"notice"_s, State::Hint, text}});
     m_notice->setVisible(!text.isEmpty());
     if (!text.isEmpty())
         announce(*m_notice, text);
@@ -176,8 +176,8 @@ bool ReviewArea::predictsFailure() const
 StepStatus ReviewArea::status(const DeployTarget &target) const
 {
     if (target.comparison().isRunning)
-        return {.summary = tr("Comparing"), .state = StepState::Running};
-    StepStatus status{.state = StepState::NotVisited};
+        return {.summary = tr("Comparing"), .state = State::Running};
+    StepStatus status{.state = State::NotChecked};
     const Review *review = target.comparison().review;
     if (review != nullptr && review->changedFileCount() > 0)
         status.summary =
@@ -187,7 +187,7 @@ StepStatus ReviewArea::status(const DeployTarget &target) const
     else if (review != nullptr && review->filesByNode.size() >= m_session.plan().nodes.size())
         status = {.summary = pendingChangesHeadline(*review)};
     status = statusWithProblems(status, m_panel->rows());
-    if (const int count = m_missing->count(); count > 0 && status.state != StepState::Error)
+    if (const int count = m_missing->count(); count > 0 && status.state != State::Error)
         status.summary = tr("%n things are missing", nullptr, count);
     else if (const QString counts = m_panel->problemCountText(); !counts.isEmpty())
         status.summary = counts;

@@ -44,10 +44,10 @@ CheckRow rowForMissingDatabases(int count, bool createsDatabases)
 {
     if (createsDatabases)
         return {.id = {},
-                .state = CheckRow::State::Hint,
+                .state = State::Hint,
                 .title = Text::tr("The deployment prepares %n databases", nullptr, count)};
     return {.id = {},
-            .state = CheckRow::State::Warning,
+            .state = State::Warning,
             .title = Text::tr("%n databases are not ready", nullptr, count),
             .detail = Text::tr("The servers do not start without them and their tables.")};
 }
@@ -56,7 +56,6 @@ CheckRow rowForMissingDatabases(int count, bool createsDatabases)
 CheckRow rowForObservation(const ReadinessRow &service, const QString &name)
 {
     using enum ReadinessRow::Observation;
-    using State = CheckRow::State;
     const QString accepted = Text::tr("%1 accepts the password").arg(name);
     switch (service.observation) {
     case Ready:
@@ -133,8 +132,8 @@ bool hasSignedIn(PlanSession &session, const ReadinessRow &service)
 {
     return service.observation != ReadinessRow::Observation::SignInRefused &&
            std::ranges::any_of(reportsOfService(session, service), [](const ProbeReport &report) {
-               return report.check == CheckId::SignIn && report.status != ProbeStatus::Failed &&
-                      report.status != ProbeStatus::Skipped;
+               return report.check == CheckId::SignIn && report.status != State::Error &&
+                      report.status != State::NotChecked;
            });
 }
 
@@ -146,7 +145,7 @@ QList<CheckRow> rowsForService(PlanSession &session, PlanPage &page, const Readi
     const QString name = serviceName(session.plan(), readiness, service);
     if (session.connectionTests().counts({probeName}).runningCount > 0)
         return {{.id = id,
-                 .state = CheckRow::State::Running,
+                 .state = State::Running,
                  .title = Text::tr("Testing %1...").arg(name),
                  .isOfService = true}};
 
@@ -162,11 +161,10 @@ QList<CheckRow> rowsForService(PlanSession &session, PlanPage &page, const Readi
     }
     // A service with a problem does not also count among those that respond.
     if (const CheckRow observed = rowForObservation(service, name);
-        rows.isEmpty() ||
-        (rows.first().state != CheckRow::State::Error && observed.state != CheckRow::State::Passed))
+        rows.isEmpty() || (rows.first().state != State::Error && observed.state != State::Passed))
         rows.prepend(observed);
     if (lacksDatabases) {
-        if (!createsDatabases && rows.first().state == CheckRow::State::Passed)
+        if (!createsDatabases && rows.first().state == State::Passed)
             rows.removeFirst();
         rows.append(rowForMissingDatabases(int(service.names.size()), createsDatabases));
         rows.last().id = u"databases:"_s + service.address;

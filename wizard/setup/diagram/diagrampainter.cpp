@@ -84,7 +84,7 @@ void paintDiagramIcon(QPainter &painter, const DiagramIcon &icon,
     painter.save();
     painter.setWorldTransform({});
     painter.translate((deviceRect.center() - halfSize).toPoint() + halfSize);
-    if (icon.name == statusMarkIconName(StatusMark::Busy))
+    if (icon.name == stateIconName(State::Running))
         painter.rotate(appearance.spinnerAngle);
     painter.drawPixmap(-halfSize,
                        iconPixmap(icon.name, appearance.colour(icon.colour), symbolColour,

@@ -238,8 +238,8 @@ void DiagramView::paintEvent(QPaintEvent * /*event*/)
     if (selected.id.isEmpty())
         paintFocusBar(painter, *this, viewport()->rect());
     painter.setTransform(transform());
-    const bool isBusy = std::ranges::count(m_diagram.icons, statusMarkIconName(StatusMark::Busy),
-                                           &DiagramIcon::name) > 0;
+    const bool isBusy =
+        std::ranges::count(m_diagram.icons, stateIconName(State::Running), &DiagramIcon::name) > 0;
     paintDiagram(painter, m_diagram,
                  {diagramPalette(palette()), font(), true, isBusy ? spinnerAngle(viewport()) : 0},
                  selected.id, palette().color(QPalette::Active, QPalette::Highlight));

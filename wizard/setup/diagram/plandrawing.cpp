@@ -72,7 +72,7 @@ QString PlanDrawing::fieldOfSelectedCard() const
             fields.append(issue.where);
     }
     for (const ProbeReport &report : m_connectionTests.reports()) {
-        if (report.status == ProbeStatus::Failed || report.status == ProbeStatus::Warned)
+        if (report.status == State::Error || report.status == State::Warning)
             fields.append(report.where);
     }
     for (const Deviation &deviation : findDeviations(plan))

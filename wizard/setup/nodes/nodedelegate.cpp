@@ -66,7 +66,7 @@ QRect paintIssueIcon(QPainter *painter, const QStyleOptionViewItem &option, Seve
                      QRect rect)
 {
     const int size = iconSize(option.font);
-    const QString name = severityIconName(severity);
+    const QString name = severityName(severity);
     const QRect iconRect = QStyle::alignedRect(option.direction, Qt::AlignRight | Qt::AlignVCenter,
                                                {size, size}, rect);
     painter->drawPixmap(iconRect,
@@ -95,7 +95,7 @@ QRect paintHostStateIcon(QPainter *painter, const QStyleOptionViewItem &option, 
 QColor cellTextColour(const QPalette &palette, NodeColumn column, const QString &stateIcon)
 {
     for (const Severity severity : {Severity::Error, Severity::Warning}) {
-        if (stateIcon == severityIconName(severity))
+        if (stateIcon == severityName(severity))
             return severityColour(severity, palette);
     }
     return isReadOnlyColumn(column) ? secondaryTextColour(palette) : palette.color(QPalette::Text);

@@ -74,13 +74,13 @@ std::optional<CheckRow> MissingJars::rowForServicePage()
     CheckRow jars = row(m_session.packs());
     if (isDownloading())
         return jars;
-    if (jars.state == CheckRow::State::Passed || !reportsMissingJars(m_session))
+    if (jars.state == State::Passed || !reportsMissingJars(m_session))
         return std::nullopt;
     const QString subject =
         m_kind == Kind::Drivers ? checkTitle(CheckId::Driver) : Text::tr("SVN client libraries");
     jars.title = Text::tr("%1: %2").arg(subject, jars.title);
-    jars.icon = checkIconName(CheckRow::State::Warning);
-    jars.state = CheckRow::State::NotChecked;
+    jars.icon = stateIconName(State::Warning);
+    jars.state = State::NotChecked;
     return jars;
 }
 
@@ -93,7 +93,7 @@ void MissingJars::reportIn(ConnectionPanel &panel)
 
 CheckRow MissingJars::row(const PackInspectionResults &packs)
 {
-    using enum CheckRow::State;
+    using enum State;
     const QString id = u"jars"_s;
     if (isDownloading())
         return {id,

@@ -65,16 +65,16 @@ StepStatus PackChoice::status() const
     const ProductProfile *profile = m_session.profile();
     const QString title = profile != nullptr ? profile->title : plan().product;
     if (m_inspectedPath.isEmpty() && !needsProductPack(plan()))
-        return {.summary = title, .state = StepState::Complete};
+        return {.summary = title, .state = State::Passed};
     if (m_inspectedPath.isEmpty())
-        return {.summary = tr("Choose a product pack"), .state = StepState::NotVisited};
+        return {.summary = tr("Choose a product pack"), .state = State::NotChecked};
     if (!m_packInspection)
-        return {.summary = title, .state = StepState::Running};
+        return {.summary = title, .state = State::Running};
     if (m_packInspection->profile == nullptr)
         return m_packInspection->status;
     if (m_packInspection->profile->id != plan().product)
-        return {.summary = tr("Wrong pack version"), .state = StepState::Error};
-    return {.summary = title, .state = StepState::Complete};
+        return {.summary = tr("Wrong pack version"), .state = State::Error};
+    return {.summary = title, .state = State::Passed};
 }
 
 QString PackChoice::reasonNotReady() const

@@ -18,7 +18,7 @@ PackInspection unusablePackResult(const QString &path, const QString &reason,
     inspection.problem = reason;
     return {.result = inspection,
             .problem = problem,
-            .status = {.summary = summary, .state = StepState::Error},
+            .status = {.summary = summary, .state = State::Error},
             .reasonNotReady = advice};
 }
 
@@ -63,7 +63,7 @@ PackInspection inspectPack(const QString &path, const QString &assumedProductId)
                  .message = Text::tr("%1 does not exist").arg(path),
                  .detail = Text::tr(
                      "Choose the zip or folder of the product pack. You can continue without it.")},
-            .status = {.summary = Text::tr("Pack not found"), .state = StepState::Warning}};
+            .status = {.summary = Text::tr("Pack not found"), .state = State::Warning}};
     const Result<std::unique_ptr<PackSource>> pack = openPack(path);
     if (!pack)
         return unreadablePackResult(path, pack.error());

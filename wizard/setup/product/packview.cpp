@@ -86,7 +86,7 @@ CheckRow PackView::versionMismatchRow(const ProductProfile &packProfile,
     const ProductProfile *planProfile = profileById(planProductId);
     return {
         u"versionMismatch"_s,
-        CheckRow::State::Error,
+        State::Error,
         tr("The plan is for %1, but the pack is %2")
             .arg(planProfile != nullptr ? planProfile->title : planProductId, packProfile.title),
         tr("Choose another pack, or change the version in the plan."),

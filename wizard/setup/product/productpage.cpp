@@ -55,7 +55,7 @@ ProductPage::ProductPage(PlanSession &session)
 
 StepStatus ProductPage::status() const
 {
-    return m_pack == nullptr ? StepStatus{.state = StepState::NotVisited} : m_pack->status();
+    return m_pack == nullptr ? StepStatus{.state = State::NotChecked} : m_pack->status();
 }
 
 QString ProductPage::reasonNotReady() const

@@ -133,7 +133,7 @@ StepStatus SecurityPage::status() const
     const Secrets &secrets = session().secrets();
     if ((plan().security.hasCustomAdminPassword && !secrets.contains(kAdminPasswordName)) ||
         (hasKeystoreFile(plan()) && !secrets.contains(kKeystorePasswordName)))
-        return {.summary = tr("Needs a password"), .state = StepState::NotVisited};
+        return {.summary = tr("Needs a password"), .state = State::NotChecked};
     return {};
 }
 

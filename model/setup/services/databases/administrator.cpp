@@ -29,8 +29,8 @@ CheckResult withAdministrator(CheckResult result, const ProbeInput &input, const
                                   "generated password has no effect"));
     if (isPasswordRight || !input.plan.security.hasCustomAdminPassword)
         return result;
-    if (result.status == ProbeStatus::Passed)
-        result.status = ProbeStatus::Warned;
+    if (result.status == State::Passed)
+        result.status = State::Warning;
     result.hint += (result.hint.isEmpty() ? QString() : u". "_s) +
                    Text::tr("Enter the administrator's present password (admin.password), or use a "
                             "new user database");

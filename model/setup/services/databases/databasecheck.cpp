@@ -41,14 +41,14 @@ QList<CheckResult> findEmptyDatabaseIssues(const ClusterPlan &plan,
     QList<CheckResult> issues;
     if (const QStringList names = databasesLackingScriptTables(plan, tableCounts); !names.isEmpty())
         issues.append(
-            {.status = ProbeStatus::Warned,
+            {.status = State::Warning,
              .summary = Text::tr("These databases have no tables: %1").arg(abbreviatedList(names)),
              .facts = {.fix = SuggestedFix::CreateTables}});
     for (const PlannedDatabase &database : plannedDatabases(plan)) {
         if (database.has(TableCreationMethod::Manual) && tableCounts.contains(database.name) &&
             !found.hasTablesOfPlaces)
             issues.append(
-                {ProbeStatus::Warned,
+                {State::Warning,
                  Text::tr("%1 has no tables of places, so no country will be found")
                      .arg(database.name),
                  Text::tr("Fill the geolocation database as the troubleshooting guide describes")});
@@ -106,14 +106,14 @@ CheckResult combineIssues(const QList<CheckResult> &issues, const QString &succe
                           const QString &successHint, const QVariantMap &details)
 {
     if (issues.isEmpty())
-        return {ProbeStatus::Passed, successSummary, successHint, details};
-    ProbeStatus status = ProbeStatus::Warned;
+        return {State::Passed, successSummary, successHint, details};
+    State status = State::Warning;
     SuggestedFix fix = SuggestedFix::None;
     QStringList summaries;
     QStringList hints;
     for (const CheckResult &issue : issues) {
-        if (issue.status == ProbeStatus::Failed)
-            status = ProbeStatus::Failed;
+        if (issue.status == State::Error)
+            status = State::Error;
         summaries.append(issue.summary);
         if (!issue.hint.isEmpty() && !hints.contains(issue.hint))
             hints.append(issue.hint);
@@ -182,7 +182,7 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
         return result;
     }
     if (!uncreatableDatabases.isEmpty())
-        return {ProbeStatus::Failed,
+        return {State::Error,
                 (serverDatabases.hidesInaccessibleDatabases
                      ? Text::tr("%1 of %2 databases are missing, or not visible to %3, who cannot "
                                 "create them: %4")
@@ -192,7 +192,7 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
                 nameCaseMismatchHint + serverDatabases.fixHint,
                 {},
                 {.databases = inventory, .fix = SuggestedFix::RunSql}};
-    return {ProbeStatus::Warned,
+    return {State::Warning,
             Text::tr("%1 of %2 databases are missing: %3")
                 .arg(localizedNumber(missingDatabaseNames.size()), databaseCountText,
                      abbreviatedList(missingDatabaseNames)),
@@ -203,7 +203,7 @@ CheckResult checkDatabasesExist(const ProbeInput &input,
 
 CheckResult otherTablesWarning(const QString &database, const QString &script)
 {
-    return {ProbeStatus::Warned,
+    return {State::Warning,
             Text::tr("%1 has tables, but lacks some of those of %2").arg(database, script),
             Text::tr("Run the script by hand, because DAS Setup fills only empty databases")};
 }
@@ -232,7 +232,7 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
     if (limits.maxConnections < connectionsNeededOnServer + limits.otherClientConnectionCount) {
         counts.advised = int(
             roundUpToNextHundred(connectionsNeededOnServer + limits.otherClientConnectionCount));
-        return {ProbeStatus::Warned,
+        return {State::Warning,
                 Text::tr("The cluster needs up to %2 connections; the server allows %1, of which "
                          "other clients use %3")
                     .arg(localizedNumber(limits.maxConnections),
@@ -247,7 +247,7 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
         const qsizetype requiredConnectionCount =
             nodeCount * userOrDatabaseLimit.connectionPoolsPerNode * poolSize;
         if (userOrDatabaseLimit.limit > 0 && userOrDatabaseLimit.limit < requiredConnectionCount)
-            return {ProbeStatus::Warned,
+            return {State::Warning,
                     Text::tr("The cluster needs up to %3 connections; %1 is limited to %2")
                         .arg(userOrDatabaseLimit.name, localizedNumber(userOrDatabaseLimit.limit),
                              localizedNumber(requiredConnectionCount)),
@@ -256,7 +256,7 @@ CheckResult checkConnectionLimits(const ProbeInput &input, const ConnectionLimit
                     details,
                     {.connections = counts}};
     }
-    return {ProbeStatus::Passed,
+    return {State::Passed,
             Text::tr("The cluster needs up to %2 connections; the server allows %1")
                 .arg(localizedNumber(limits.maxConnections),
                      localizedNumber(connectionsNeededOnServer)),
@@ -273,8 +273,8 @@ QList<CheckResult> findUrlParameterIssues(const ProbeInput &input)
     QList<CheckResult> issues;
     for (const UrlProblem &problem :
          findUrlProblems(plan, plan.connection(), identifyJar(plan.connection().driverJar)))
-        issues.append({problem.losesWrites ? ProbeStatus::Failed : ProbeStatus::Warned,
-                       problem.message, problem.remedy()});
+        issues.append({problem.losesWrites ? State::Error : State::Warning, problem.message,
+                       problem.remedy()});
     return issues;
 }
 

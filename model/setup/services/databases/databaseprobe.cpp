@@ -30,7 +30,7 @@ QList<CheckId> databaseChecks()
 /// Reports whether `server` accepts a TCP connection, and returns that. Nothing is sent. A server
 /// that accepts none gets the status `statusIfDown`.
 bool checkServerAcceptsConnections(ProbeRun &run, const DatabaseConnection &server,
-                                   ProbeStatus statusIfDown = ProbeStatus::Failed)
+                                   State statusIfDown = State::Error)
 {
     if (ProbeSocket socket(run, server.host.trimmed(), server.port); !socket.connectToHost()) {
         const ProbeError fault = socket.fault(server.type->title);
@@ -38,7 +38,7 @@ bool checkServerAcceptsConnections(ProbeRun &run, const DatabaseConnection &serv
         run.skipRemainingChecks(Text::tr("Requires the server"));
         return false;
     }
-    run.report(CheckId::Server, ProbeStatus::Passed,
+    run.report(CheckId::Server, State::Passed,
                Text::tr("%1 accepts connections").arg(databaseHostAndPort(server)));
     return true;
 }
@@ -59,10 +59,10 @@ void testThroughJdbcOnly(ProbeRun &run, const ProbeInput &input)
             CheckId::SignIn, {driver.result.summary, Text::tr("Check the user and the password")},
             Text::tr("Requires the sign-in"));
     if (replyKind == JdbcReply::Kind::Connected)
-        run.report(CheckId::SignIn, ProbeStatus::Passed, Text::tr("The driver has signed in"));
+        run.report(CheckId::SignIn, State::Passed, Text::tr("The driver has signed in"));
     else
-        run.report(CheckId::SignIn, ProbeStatus::Skipped, Text::tr("Requires the driver"));
-    run.report(CheckId::Databases, ProbeStatus::Skipped,
+        run.report(CheckId::SignIn, State::NotChecked, Text::tr("Requires the driver"));
+    run.report(CheckId::Databases, State::NotChecked,
                Text::tr("DAS Setup does not check the tables and privileges on %1")
                    .arg(server.type->title));
     reportResult(run, CheckId::Driver, driver.result);
@@ -91,7 +91,7 @@ void testHostOfList(ProbeRun &run, const QList<ProbeInput> &hosts, qsizetype ind
     const ProbeResult<bool> &answer = answers[index];
     if (!input.isSpareHost || answer || answer.error().kind != ProbeError::Kind::Unreachable)
         return client.test(run, input);
-    run.report(CheckId::Server, ProbeStatus::Warned, answer.error().summary,
+    run.report(CheckId::Server, State::Warning, answer.error().summary,
                Text::tr("%1 works, but could not fail over to this server")
                    .arg(databaseHostAndPort(hosts[usedIndex].plan.connection())));
     run.skipRemainingChecks(Text::tr("Requires the server"));
@@ -140,7 +140,7 @@ QList<ProbeTask> createDatabaseTestTasks(const ProbeInput &input)
                           plannedHostAddresses(input.plan), allPasswords(server),
                           [hosts, i](ProbeRun &run) { testHostOfList(run, hosts, i); }});
             // Only a sign-in shows whether the driver needs this host of a failover list.
-            const auto statusIfDown = hosts.size() > 1 ? ProbeStatus::Warned : ProbeStatus::Failed;
+            const auto statusIfDown = hosts.size() > 1 ? State::Warning : State::Error;
             tasks.last().runWithoutSignIn = [connection, statusIfDown](ProbeRun &run) {
                 checkServerAcceptsConnections(run, connection, statusIfDown);
             };

@@ -118,7 +118,7 @@ ProbeResult<QByteArray> startDatabaseTls(const ProbeRun &run, ProbeSocket &socke
 
 void reportUnencryptedConnection(ProbeRun &run, const QString &reason, const QVariantMap &details)
 {
-    run.report(CheckId::Tls, {ProbeStatus::Skipped,
+    run.report(CheckId::Tls, {State::NotChecked,
                               Text::tr("The connection is not encrypted"),
                               reason,
                               details,
@@ -131,7 +131,7 @@ void reportEncryptedConnection(ProbeRun &run, const TlsMode &tlsMode, const QStr
     if (tlsMode.checksCertificate)
         run.report(
             CheckId::Tls,
-            {ProbeStatus::Passed,
+            {State::Passed,
              Text::tr("Encrypted with %1; this computer has verified the certificate").arg(version),
              Text::tr("The nodes must trust the certificate too. Only the check of the driver "
                       "tests that"),
@@ -139,7 +139,7 @@ void reportEncryptedConnection(ProbeRun &run, const TlsMode &tlsMode, const QStr
              {.isEncrypted = true}});
     else
         run.report(CheckId::Tls,
-                   {ProbeStatus::Passed,
+                   {State::Passed,
                     Text::tr("Encrypted with %1; the certificate is not checked").arg(version),
                     {},
                     details,

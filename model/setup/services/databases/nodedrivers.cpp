@@ -59,8 +59,8 @@ void tieToDrivers(ProbeFacts &facts, const ProbeInput &server)
 DriverTest testNodeDrivers(const ProbeInput &server,
                            const std::function<DriverTest(const ProbeInput &)> &test)
 {
-    static const QList<ProbeStatus> bestToWorst{ProbeStatus::Passed, ProbeStatus::Skipped,
-                                                ProbeStatus::Warned, ProbeStatus::Failed};
+    static const QList<State> bestToWorst{State::Passed, State::NotChecked, State::Warning,
+                                          State::Error};
     const auto rank = [](const DriverTest &done) {
         return bestToWorst.indexOf(done.result.status);
     };
@@ -74,7 +74,7 @@ DriverTest testNodeDrivers(const ProbeInput &server,
         if (!worst || rank(done) > rank(*worst))
             worst = done;
         // After a failure, another sign-in could get the database user locked.
-        if (done.result.status == ProbeStatus::Failed)
+        if (done.result.status == State::Error)
             break;
     }
     DriverTest result = worst.value_or(DriverTest());

@@ -64,7 +64,7 @@ ProbeError pingHBaseServer(ProbeRun &run, const HBaseServer &server, const Hadoo
 void checkHBaseVersion(ProbeRun &run, const HBaseRegistry &registry)
 {
     if (registry.regionServerVersions.isEmpty())
-        return run.report(CheckId::Version, ProbeStatus::Skipped,
+        return run.report(CheckId::Version, State::NotChecked,
                           Text::tr("The HBase version is unknown"));
     QStringList regionServerVersions = registry.regionServerVersions;
     std::ranges::sort(regionServerVersions, {},
@@ -73,7 +73,7 @@ void checkHBaseVersion(ProbeRun &run, const HBaseRegistry &registry)
     const bool isVersionTooOld =
         QVersionNumber::fromString(oldestVersion) < QVersionNumber(1, 1, 2);
     run.report(CheckId::Version,
-               {isVersionTooOld ? ProbeStatus::Warned : ProbeStatus::Passed,
+               {isVersionTooOld ? State::Warning : State::Passed,
                 Text::tr("HBase %1").arg(oldestVersion),
                 isVersionTooOld ? Text::tr("DAS needs HBase 1.1.2 or later") : QString(),
                 {},
@@ -123,11 +123,11 @@ bool checkHostNamesResolve(ProbeRun &run, const HBaseRegistry &registry)
     }
     if (!addressMismatchMessages.isEmpty())
         run.report(
-            CheckId::Names, ProbeStatus::Warned, abbreviateList(addressMismatchMessages),
+            CheckId::Names, State::Warning, abbreviateList(addressMismatchMessages),
             Text::tr("Correct the address under Host names, or in /etc/hosts on this computer"),
             details);
     else
-        run.report(CheckId::Names, ProbeStatus::Passed,
+        run.report(CheckId::Names, State::Passed,
                    Text::tr("The host names of the HBase servers resolve: %1")
                        .arg(abbreviateList(hostNames)),
                    {}, details);
@@ -162,8 +162,7 @@ QVariantMap masterDetails(const HBaseRegistry &registry)
 void checkHBaseMaster(ProbeRun &run, const HBaseRegistry &registry, const QString &plannedMaster)
 {
     if (!registry.master)
-        return run.report(CheckId::Master, ProbeStatus::Failed,
-                          Text::tr("HBase has no active master"),
+        return run.report(CheckId::Master, State::Error, Text::tr("HBase has no active master"),
                           Text::tr("Start it: bin/hbase-daemon.sh start master"));
     const HBaseServer &master = *registry.master;
     const QString name = formatHostAndPort(master.host, master.port);
@@ -173,11 +172,11 @@ void checkHBaseMaster(ProbeRun &run, const HBaseRegistry &registry, const QStrin
         run.withSeparateTimeout(std::chrono::milliseconds(run.remainingMs() / 2));
     if (const ProbeError fault = pingHBaseServer(masterPingRun, master, kMasterPingMethod);
         !fault.summary.isEmpty())
-        return run.report(CheckId::Master, ProbeStatus::Failed, fault.summary, fault.hint,
+        return run.report(CheckId::Master, State::Error, fault.summary, fault.hint,
                           masterDetails(registry));
     const bool isUnexpectedMaster =
         !plannedMaster.isEmpty() && !isMasterNamedInPlan(run, plannedMaster, master);
-    run.report(CheckId::Master, ProbeStatus::Passed, Text::tr("The active master is %1").arg(name),
+    run.report(CheckId::Master, State::Passed, Text::tr("The active master is %1").arg(name),
                isUnexpectedMaster
                    ? Text::tr("The plan has %1. DAS finds the master through ZooKeeper, so "
                               "this is only a difference in the documents")
@@ -192,11 +191,11 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
     const QString safeModeHint =
         Text::tr("Check the master's log. It waits while HDFS is in safe mode");
     if (servers.isEmpty())
-        return run.report(CheckId::RegionServers, ProbeStatus::Failed,
+        return run.report(CheckId::RegionServers, State::Error,
                           Text::tr("HBase has no region server"),
                           Text::tr("Start them. If they run: ") + safeModeHint);
     if (!registry.isMetaTableServerRunning())
-        return run.report(CheckId::RegionServers, ProbeStatus::Failed,
+        return run.report(CheckId::RegionServers, State::Error,
                           Text::tr("HBase is still starting: its catalog is not available yet"),
                           safeModeHint);
     QList<ProbeError> regionServerPingErrors(servers.size());
@@ -217,11 +216,10 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
         hint = fault.hint;
     }
     if (failureSummaries.isEmpty() && ranOutOfTime)
-        return run.report(CheckId::RegionServers, ProbeStatus::Warned,
+        return run.report(CheckId::RegionServers, State::Warning,
                           Text::tr("Not all region servers were tested, because the time was up"),
                           Text::tr("Allow more time for the test"));
-    run.report(CheckId::RegionServers,
-               failureSummaries.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
+    run.report(CheckId::RegionServers, failureSummaries.isEmpty() ? State::Passed : State::Error,
                failureSummaries.isEmpty()
                    ? Text::tr("%n region servers are running", nullptr, int(servers.size()))
                    : abbreviateList(failureSummaries),
@@ -234,12 +232,12 @@ void checkHBasePrivileges(ProbeRun &run, const HBaseRegistry &registry, const QS
 {
     constexpr CheckId checkId = CheckId::HBasePrivileges;
     if (!registry.usersWithAccess)
-        return run.report(checkId, ProbeStatus::Passed, Text::tr("HBase has no access control"));
+        return run.report(checkId, State::Passed, Text::tr("HBase has no access control"));
     if (!user.isEmpty() && registry.usersWithAccess->contains(user))
-        return run.report(checkId, ProbeStatus::Passed,
+        return run.report(checkId, State::Passed,
                           Text::tr("%1 may read, write and create tables").arg(user));
     run.report(
-        checkId, ProbeStatus::Warned,
+        checkId, State::Warning,
         user.isEmpty()
             ? Text::tr("HBase has access control, and the plan does not name the user who runs the "
                        "servers")
@@ -262,7 +260,7 @@ void testHBase(ProbeRun &run, const EventStorePlan &store, const QString &user)
             {Text::tr("HBase is older than 0.96, which DAS does not support"),
              Text::tr("DAS needs HBase 1.1.2 or later")},
             Text::tr("HBase is too old"));
-    run.report(CheckId::Znodes, ProbeStatus::Passed,
+    run.report(CheckId::Znodes, State::Passed,
                Text::tr("HBase is registered in ZooKeeper at %1").arg(store.znodeParent), {},
                {{u"znodeParent"_s, store.znodeParent}});
     checkHBaseVersion(run, *registry);

@@ -44,10 +44,10 @@ ProbeResult<QString> findRespondingZooKeeper(ProbeRun &run, const QStringList &q
 CheckResult zooKeeperErrorResult(const Error &error, const ZooKeeperSession &session)
 {
     if (session.wasAccessDenied())
-        return {ProbeStatus::Failed, Text::tr("HBase requires Kerberos"),
+        return {State::Error, Text::tr("HBase requires Kerberos"),
                 Text::tr("DAS does not support it. Use an HBase whose "
                          "hbase.security.authentication is simple")};
-    return {ProbeStatus::Failed, error.message, Text::tr("Check the ZooKeeper logs")};
+    return {State::Error, error.message, Text::tr("Check the ZooKeeper logs")};
 }
 
 /// Returns the error for a missing `parentZnode`. The message suggests znodes with similar names,
@@ -65,9 +65,9 @@ CheckResult missingParentZnodeResult(ZooKeeperSession &session, const QString &p
     const QString summary =
         Text::tr("%1 is missing in ZooKeeper: HBase has never started with it").arg(parentZnode);
     if (candidateParentZnodes.isEmpty())
-        return {ProbeStatus::Failed, summary,
+        return {State::Error, summary,
                 Text::tr("Start HBase with this quorum, or enter the quorum that it uses")};
-    return {ProbeStatus::Failed,
+    return {State::Error,
             Text::tr("HBase uses %1 in ZooKeeper, but DAS expects %2")
                 .arg(candidateParentZnodes.join(", "_L1), parentZnode),
             Text::tr("Set eventStore/znodeParent in the plan file to the znode that HBase uses")};
@@ -188,7 +188,7 @@ readHBaseRegistry(ProbeRun &run, const QStringList &quorum, const EventStorePlan
     if (!address) {
         const QString &connectionFailure = address.error().summary;
         return std::unexpected(CheckResult{
-            ProbeStatus::Skipped,
+            State::NotChecked,
             quorum.size() > 1 ? Text::tr("No ZooKeeper server of the quorum opens a session: %1")
                                     .arg(connectionFailure)
                               : connectionFailure,

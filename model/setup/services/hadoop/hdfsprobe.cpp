@@ -128,13 +128,13 @@ void reportNameNodeVersion(ProbeRun &run, NameNode &nameNode, const HadoopReply 
         version ? run.redacted(QString::fromStdString(version->info().software_version()))
                 : QString();
     if (versionText.isEmpty())
-        return run.report(CheckId::Server, ProbeStatus::Passed,
+        return run.report(CheckId::Server, State::Passed,
                           Text::tr("A NameNode. Only its superuser can see the version"), {},
                           details);
     // DAS needs Hadoop 2.6.0 or later (facts: event store, hdfs).
     const bool isVersionTooOld = QVersionNumber::fromString(versionText) < QVersionNumber(2, 6);
     run.report(CheckId::Server,
-               {isVersionTooOld ? ProbeStatus::Warned : ProbeStatus::Passed,
+               {isVersionTooOld ? State::Warning : State::Passed,
                 Text::tr("A NameNode of Hadoop %1").arg(versionText),
                 isVersionTooOld ? Text::tr("DAS needs Hadoop 2.6.0 or later") : QString(),
                 details,
@@ -169,10 +169,10 @@ bool reportSpareNameNode(ProbeRun &run, const ProbeResult<HadoopReply> &reply,
     if (active.isEmpty())
         return false;
     if (reply)
-        run.report(CheckId::Server, ProbeStatus::Passed,
+        run.report(CheckId::Server, State::Passed,
                    Text::tr("A standby NameNode; %1 is active").arg(active));
     else
-        run.report(CheckId::Server, ProbeStatus::Warned, reply.error().summary,
+        run.report(CheckId::Server, State::Warning, reply.error().summary,
                    Text::tr("%1 works, but could not fail over to this server").arg(active));
     run.skipRemainingChecks(Text::tr("Only the active NameNode provides this"));
     return true;
@@ -193,7 +193,7 @@ bool checkNameNodeIsActive(ProbeRun &run, NameNode &nameNode, const HadoopReply 
     if (status && status->state() > 1 && status->state() < highAvailabilityStateNames.size())
         state = highAvailabilityStateNames.at(status->state());
     if (state == "active"_L1) {
-        run.report(CheckId::State, ProbeStatus::Passed, Text::tr("It is the active NameNode"), {},
+        run.report(CheckId::State, State::Passed, Text::tr("It is the active NameNode"), {},
                    {{u"state"_s, state}});
         return true;
     }
@@ -218,12 +218,12 @@ void checkSafeMode(ProbeRun &run, NameNode &nameNode)
     const ProbeResult<HadoopReply> rpcReply = querySafeMode(nameNode);
     const auto reply = parseReplyBody<wire::SafeModeReply>(rpcReply);
     if (!reply)
-        return run.report(CheckId::SafeMode, ProbeStatus::Skipped,
+        return run.report(CheckId::SafeMode, State::NotChecked,
                           rpcReply ? Text::tr("The NameNode does not provide this: %1")
                                          .arg(firstErrorLine(*rpcReply, run))
                                    : rpcReply.error().summary);
     run.report(
-        CheckId::SafeMode, reply->is_on() ? ProbeStatus::Warned : ProbeStatus::Passed,
+        CheckId::SafeMode, reply->is_on() ? State::Warning : State::Passed,
         reply->is_on() ? Text::tr("The NameNode is in safe mode, which is read-only")
                        : Text::tr("Safe mode is off"),
         reply->is_on()
@@ -235,10 +235,10 @@ void checkSafeMode(ProbeRun &run, NameNode &nameNode)
 CheckResult checkHdfsSpace(const wire::FsStats &stats)
 {
     if (stats.capacity() == 0)
-        return {ProbeStatus::Failed, Text::tr("No DataNode has joined, so HDFS has no space"),
+        return {State::Error, Text::tr("No DataNode has joined, so HDFS has no space"),
                 Text::tr("Start the DataNodes, and check their logs")};
     if (stats.missing_blocks() > 0 || stats.corrupt_blocks() > 0)
-        return {ProbeStatus::Warned,
+        return {State::Warning,
                 Text::tr("%1 blocks are missing, %2 are corrupt")
                     .arg(stats.missing_blocks())
                     .arg(stats.corrupt_blocks()),
@@ -246,10 +246,9 @@ CheckResult checkHdfsSpace(const wire::FsStats &stats)
     const QString freeSpaceText = formatByteSize(stats.remaining());
     const QString capacityText = formatByteSize(stats.capacity());
     if (double(stats.remaining()) < kMinFreeSpaceRatio * double(stats.capacity()))
-        return {ProbeStatus::Warned,
-                Text::tr("Only %1 of %2 are free").arg(freeSpaceText, capacityText),
+        return {State::Warning, Text::tr("Only %1 of %2 are free").arg(freeSpaceText, capacityText),
                 Text::tr("Add space to the DataNodes")};
-    return {ProbeStatus::Passed, Text::tr("%1 of %2 are free").arg(freeSpaceText, capacityText)};
+    return {State::Passed, Text::tr("%1 of %2 are free").arg(freeSpaceText, capacityText)};
 }
 
 void checkStorageCapacity(ProbeRun &run, NameNode &nameNode, const wire::FsStats &stats)
@@ -285,7 +284,7 @@ void checkWritePermission(ProbeRun &run, NameNode &nameNode)
             break;
     }
     if (!reply || !reply->has_file())
-        return run.report(CheckId::Writing, ProbeStatus::Skipped,
+        return run.report(CheckId::Writing, State::NotChecked,
                           Text::tr("The NameNode does not show the permissions"));
     const QString owner = run.redacted(QString::fromStdString(reply->file().owner()));
     const quint32 permissionBits = reply->file().permission().mode();
@@ -294,9 +293,9 @@ void checkWritePermission(ProbeRun &run, NameNode &nameNode)
     const QString user = NameNode::user();
     if ((permissionBits & kOthersWriteBit) != 0 ||
         (owner == user && (permissionBits & kOwnerWriteBit) != 0))
-        return run.report(CheckId::Writing, ProbeStatus::Passed,
+        return run.report(CheckId::Writing, State::Passed,
                           Text::tr("%1 can write to %2").arg(user, path), {}, details);
-    run.report(CheckId::Writing, ProbeStatus::Warned,
+    run.report(CheckId::Writing, State::Warning,
                Text::tr("Only %1 can write to %2, where DAS stores its indexes").arg(owner, path),
                path == kDasSearchIndexFolder
                    ? Text::tr("Run DAS as %1 on every node, or with HADOOP_USER_NAME=%1").arg(owner)
@@ -330,7 +329,7 @@ void checkDataNodesReachable(ProbeRun &run, const NameNodeAddress &target)
 {
     const QStringList dataNodeAddresses = addressesOfLiveDataNodes(run, target);
     if (dataNodeAddresses.isEmpty())
-        return run.report(CheckId::DataNodes, ProbeStatus::Skipped,
+        return run.report(CheckId::DataNodes, State::NotChecked,
                           Text::tr("Not tested: the NameNode's web pages do not list them"));
     QStringList failureSummaries(dataNodeAddresses.size());
     runInParallel(dataNodeAddresses.size(), [&](qsizetype i) {
@@ -343,10 +342,10 @@ void checkDataNodesReachable(ProbeRun &run, const NameNodeAddress &target)
     failureSummaries.removeAll(QString());
     const QVariantMap details{{u"dataNodes"_s, dataNodeAddresses.join(", "_L1)}};
     if (failureSummaries.isEmpty())
-        return run.report(CheckId::DataNodes, ProbeStatus::Passed,
+        return run.report(CheckId::DataNodes, State::Passed,
                           Text::tr("Accept connections: %1").arg(dataNodeAddresses.join(", "_L1)),
                           {}, details);
-    run.report(CheckId::DataNodes, ProbeStatus::Failed, failureSummaries.join(", "_L1),
+    run.report(CheckId::DataNodes, State::Error, failureSummaries.join(", "_L1),
                Text::tr("Open the firewall. If a DataNode joined as 127.0.0.1, correct its hosts "
                         "file and restart it"),
                details);
@@ -435,7 +434,7 @@ ProbeError pingNameNode(ProbeRun &run, const QString &host, int port)
     if (!statistics)
         return {Text::tr("The NameNode is in state %1 and does not serve files").arg("standby"_L1),
                 standbyHint(), ProbeError::Kind::Standby};
-    if (const CheckResult space = checkHdfsSpace(*statistics); space.status == ProbeStatus::Failed)
+    if (const CheckResult space = checkHdfsSpace(*statistics); space.status == State::Error)
         return {space.summary, space.hint, ProbeError::Kind::NotServing};
     if (const auto safeMode = parseReplyBody<wire::SafeModeReply>(querySafeMode(nameNode));
         safeMode && safeMode->is_on())

@@ -41,7 +41,7 @@ bool checkSessionOpens(ProbeRun &run, const ZooKeeperQuorumMember &member, const
             Text::tr("No session"));
         return false;
     }
-    run.report(CheckId::Session, ProbeStatus::Passed, Text::tr("Opens a session"));
+    run.report(CheckId::Session, State::Passed, Text::tr("Opens a session"));
     return true;
 }
 
@@ -49,20 +49,20 @@ void checkZooKeeperServerMode(ProbeRun &run, const ZooKeeperQuorumMember &member
 {
     const Result<ZooKeeperStatus> status = queryZooKeeperStatus(run, member.host, member.port);
     if (!status || !status->isServingRequests)
-        return run.report(CheckId::Role, ProbeStatus::Skipped,
+        return run.report(CheckId::Role, State::NotChecked,
                           Text::tr("It does not respond to the command srvr"));
     const QVariantMap details{{u"mode"_s, status->mode}};
     const ProbeFacts facts{.version = status->version};
     if (member.quorumSize > 1 && status->mode == "standalone"_L1)
         return run.report(
             CheckId::Role,
-            {ProbeStatus::Failed,
+            {State::Error,
              Text::tr("It runs standalone, without the %1 other servers")
                  .arg(member.quorumSize - 1),
              Text::tr("Add a server line for every server to each zoo.cfg, or enter only this "
                       "server in the plan"),
              details, facts});
-    run.report(CheckId::Role, {ProbeStatus::Passed,
+    run.report(CheckId::Role, {State::Passed,
                                Text::tr("ZooKeeper %1, %2").arg(status->version, status->mode),
                                {},
                                details,
@@ -79,7 +79,7 @@ void testQuorumMember(ProbeRun &run, const ZooKeeperQuorumMember &member)
         return run.failAndSkipRemaining(CheckId::Server, fault,
                                         Text::tr("The server does not respond"));
     }
-    run.report(CheckId::Server, ProbeStatus::Passed, Text::tr("A ZooKeeper server"), {},
+    run.report(CheckId::Server, State::Passed, Text::tr("A ZooKeeper server"), {},
                {{u"address"_s, *address}});
     if (checkSessionOpens(run, member, *address))
         checkZooKeeperServerMode(run, member);

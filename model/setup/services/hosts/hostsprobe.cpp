@@ -52,18 +52,18 @@ void testPorts(const NodePlan &node, const QList<EffectivePort> &ports,
 {
     const QList<EffectivePort> occupiedPorts = findPortsInUse(ports, node);
     if (occupiedPorts.isEmpty())
-        return run.report(CheckId::Ports, ProbeStatus::Passed,
+        return run.report(CheckId::Ports, State::Passed,
                           Text::tr("All %1 ports of %2 are free").arg(ports.size()).arg(node.id));
     const QVariantMap details{{u"taken"_s, portNumbers(occupiedPorts)}};
     if (const qint64 pid = runningServerPid(node, startScriptPath))
-        return run.report(CheckId::Ports, ProbeStatus::Warned,
+        return run.report(CheckId::Ports, State::Warning,
                           Text::tr("%1 is already running (process %2) and uses %3")
                               .arg(node.id, QString::number(pid), formatPortList(occupiedPorts)),
                           Text::tr("Stop it before its files are replaced"), details);
     const bool isRequiredPortTaken = std::ranges::any_of(
         occupiedPorts, [](const EffectivePort &port) { return port.peerKind != "none"_L1; });
     run.report(
-        CheckId::Ports, isRequiredPortTaken ? ProbeStatus::Failed : ProbeStatus::Warned,
+        CheckId::Ports, isRequiredPortTaken ? State::Error : State::Warning,
         Text::tr("Another program on this computer uses ports of %1: %2")
             .arg(node.id, formatPortList(occupiedPorts)),
         Text::tr("Find it with “ss -ltnp” and stop it, or use another port or port offset for %1")

@@ -62,7 +62,7 @@ QList<NodeStores> distinctStoresOfNodes(const ProbeInput &server)
     return stores;
 }
 
-CheckResult notRunResult(ProbeStatus status, const QString &reason, const QString &hint)
+CheckResult notRunResult(State status, const QString &reason, const QString &hint)
 {
     return {status, Text::tr("The driver was not run: %1").arg(reason), hint};
 }
@@ -73,14 +73,14 @@ std::optional<CheckResult> findMissingProgram(const QFileInfo &jar)
     // This is no warning, because a missing jar is reported where it can be downloaded.
     if (!jar.isFile())
         return notRunResult(
-            ProbeStatus::Skipped, Text::tr("this computer has no trusted copy of its jar"),
+            State::NotChecked, Text::tr("this computer has no trusted copy of its jar"),
             Text::tr("Click Download or choose the nodes' jar on the Databases page, or run "
                      "`das-setup test --fetch-jars`"));
     if (!QFileInfo(jdbcHelperPath()).isFile())
-        return notRunResult(ProbeStatus::Warned, Text::tr("this build lacks the program for that"),
+        return notRunResult(State::Warning, Text::tr("this build lacks the program for that"),
                             Text::tr("Install a JDK, and build DAS Setup again"));
     if (findJavaExecutable().isEmpty())
-        return notRunResult(ProbeStatus::Warned, Text::tr("this computer has no Java"),
+        return notRunResult(State::Warning, Text::tr("this computer has no Java"),
                             Text::tr("Install Java 8 or later, and test again"));
     return std::nullopt;
 }
@@ -148,9 +148,9 @@ CheckResult jdbcFailureResult(const ProbeRun &run, const QString &jar,
                               const PlannedDatasource &datasource, const JdbcReply &reply)
 {
     if (reply.kind == JdbcReply::Kind::NeedsNewerJava)
-        return {ProbeStatus::Failed, Text::tr("%1 needs a newer Java than the nodes have").arg(jar),
+        return {State::Error, Text::tr("%1 needs a newer Java than the nodes have").arg(jar),
                 Text::tr("Choose a driver for the Java version of the nodes")};
-    return {ProbeStatus::Failed,
+    return {State::Error,
             Text::tr("%1 cannot connect to %2 as %3: %4")
                 .arg(jar, datasource.database, datasource.user, run.redacted(reply.message)),
             reply.kind == JdbcReply::Kind::UntrustedCertificate
@@ -169,7 +169,7 @@ DriverTest driverTestOfReplies(const ProbeRun &run, const QString &jar,
     std::optional<JdbcReply> connected;
     for (qsizetype i = 0; i < datasources.size(); ++i) {
         if (i == replies.size())
-            return {{ProbeStatus::Failed,
+            return {{State::Error,
                      Text::tr("%1 cannot connect to %2 within %3")
                          .arg(jar, datasources[i].database, formatSeconds(run.budget())),
                      Text::tr("Check the load of the server, or allow more time for the test")}};
@@ -183,11 +183,11 @@ DriverTest driverTestOfReplies(const ProbeRun &run, const QString &jar,
             connected = replies[i];
     }
     if (!connected)
-        return {notRunResult(ProbeStatus::Skipped, Text::tr("no database exists yet"),
+        return {notRunResult(State::NotChecked, Text::tr("no database exists yet"),
                              Text::tr("Create the databases, and test again"))};
     openedDatabases.removeDuplicates();
     const QString product = run.redacted(connected->product);
-    return {{ProbeStatus::Passed,
+    return {{State::Passed,
              Text::tr("%1 connects to %2 on %3 %4")
                  .arg(jar, abbreviatedList(openedDatabases), product,
                       run.redacted(connected->productVersion)),
@@ -210,22 +210,22 @@ DriverTest testWithJdbcDriver(const ProbeRun &run, const ProbeInput &server,
     DriverTest test;
     for (const NodeStores &stores : distinctStoresOfNodes(server)) {
         if (run.isCancelled())
-            return {{ProbeStatus::Skipped, Text::tr("Stopped")}};
+            return {{State::NotChecked, Text::tr("Stopped")}};
         if (needsFilesOfNodes(server, options.tlsMode, datasources, stores))
             return {notRunResult(
-                ProbeStatus::Warned,
+                State::Warning,
                 Text::tr("it needs certificates or host names that only the nodes have"),
                 Text::tr(
                     "After the first start, look for errors of the database in a node's log"))};
         const ProbeRun driverRun = run.withSeparateTimeout(run.budget() + kJavaStartAllowance);
         const auto replies = runJdbcHelper(driverRun, server, options, datasources, stores);
         if (!replies)
-            return {notRunResult(ProbeStatus::Warned, replies.error().text(),
+            return {notRunResult(State::Warning, replies.error().text(),
                                  Text::tr("Install Java 8 or later, and test again"))};
         test = driverTestOfReplies(driverRun, jar.fileName(), datasources, *replies);
         test.result.details.insert(u"driverJar"_s, jar.fileName());
         // The stores of the other nodes cannot matter to an unencrypted connection.
-        if (test.result.status != ProbeStatus::Passed ||
+        if (test.result.status != State::Passed ||
             (!options.tlsQuery.isEmpty() && test.reply.value().tlsVersion.isEmpty()))
             break;
     }

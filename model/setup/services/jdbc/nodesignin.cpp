@@ -103,18 +103,18 @@ CheckResult nodeSignInResult(const ProbeInput &server, const QByteArray &output)
     const QList<JdbcReply> replies = parseJdbcReplies(output);
     const bool isDatabaseMissing = !replies.isEmpty() && replies.first().kind == DatabaseMissing;
     if (replies.size() <= (isDatabaseMissing ? 1 : 0))
-        return {ProbeStatus::Skipped, {}};
+        return {State::NotChecked, {}};
     const JdbcReply &reply = replies[isDatabaseMissing ? 1 : 0];
     if (reply.kind == Connected)
-        return {ProbeStatus::Passed, {}};
+        return {State::Passed, {}};
     // A user need not have access to any database but those of the plan.
     if (isDatabaseMissing && (reply.kind == PasswordRefused || reply.kind == DatabaseMissing))
-        return {ProbeStatus::Skipped, {}};
+        return {State::NotChecked, {}};
 
     const DatabaseConnection &connection = server.plan.connection();
     ProbeTask task;
     task.secrets = allPasswords(server);
-    return {mayServerConnectAnyway(server, reply) ? ProbeStatus::Warned : ProbeStatus::Failed,
+    return {mayServerConnectAnyway(server, reply) ? State::Warning : State::Error,
             Text::tr("The driver cannot sign in to %1 as %2 from this host: %3")
                 .arg(serverAddressText(connection), connection.user,
                      ProbeRun(task, {}, {}).redacted(reply.message)),

@@ -55,7 +55,7 @@ std::optional<CheckResult> findTableSizeIssue(const ProbeInput &input, const MyS
         return {};
     const QString hint = alterDatabaseHint(input, server, database);
     const auto makeRowOrKeyTooLongError = [&](const QString &errorCode) {
-        return CheckResult{ProbeStatus::Failed,
+        return CheckResult{State::Error,
                            Text::tr("%1 is %2: its tables would fail with error %3")
                                .arg(database.name, characterSet, errorCode),
                            hint};
@@ -84,7 +84,7 @@ std::optional<CheckResult> findTableSizeIssue(const ProbeInput &input, const MyS
                                             ? u"1071"_s
                                             : u"1709"_s);
     if (!productProfileOrDefault(input).traits.hasMySqlStrictModeScript)
-        return CheckResult{ProbeStatus::Warned,
+        return CheckResult{State::Warning,
                            Text::tr("%1 is %2, but the script of this version expects latin1")
                                .arg(database.name, characterSet),
                            hint};
@@ -169,7 +169,7 @@ QList<CheckResult> findStatisticsNameIssues(const ProbeInput &input, const MySql
         canStoreAnyScript(characterSetOf(server, database)) &&
         allColumns(server.statisticsColumns, &MySqlColumn::storesAnyScript);
     return {
-        {ProbeStatus::Warned,
+        {State::Warning,
          (storesAnyScript
               ? Text::tr("In %1, names that differ only in case overwrite each other's counts")
               : Text::tr("In %1, a Polish or Chinese name can stop all statistics, and names that "
@@ -188,7 +188,7 @@ QList<CheckResult> findPlaceNameIssues(const ProbeInput &input, const MySqlServe
     const QString summary =
         Text::tr("%1 cannot store all letters in the names of places").arg(database.name);
     if (server.placeColumns.isEmpty() && !canStoreAnyScript(characterSetOf(server, database)))
-        return {{ProbeStatus::Warned, summary, alterDatabaseHint(input, server, database)}};
+        return {{State::Warning, summary, alterDatabaseHint(input, server, database)}};
     const DatabaseType &type = defaultDatabaseType();
     QStringList statements;
     for (const auto &[table, columns] : server.placeColumns.asKeyValueRange()) {
@@ -199,7 +199,7 @@ QList<CheckResult> findPlaceNameIssues(const ProbeInput &input, const MySqlServe
     }
     if (statements.isEmpty())
         return {};
-    return {{ProbeStatus::Warned, summary,
+    return {{State::Warning, summary,
              Text::tr("Run this, and load the places again: %1").arg(statements.join(u"; "_s))}};
 }
 
@@ -211,7 +211,7 @@ QList<CheckResult> findDriverEncodingIssues(const ProbeInput &input, const MySql
     if (!url || driverSendsUtf8(server, url->options))
         return {};
     return {
-        {ProbeStatus::Warned,
+        {State::Warning,
          Text::tr("The JDBC driver may replace Polish or Chinese letters with question marks in %1")
              .arg(effectiveDatabaseName(input.plan, database)),
          hint}};

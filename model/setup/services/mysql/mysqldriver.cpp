@@ -17,7 +17,7 @@ std::optional<CheckResult> findDriverTooOld(const JarInfo &jar, const MySqlServe
     if (!server.version.isMySqlAtLeast(8, 0) || !jar.isConnectorJBefore8() ||
         jar.version >= oldestWorking)
         return std::nullopt;
-    return CheckResult{ProbeStatus::Failed,
+    return CheckResult{State::Error,
                        Text::tr("%1 is too old for %2").arg(jar.name(), server.version.text()),
                        Text::tr("Use Connector/J %1 or newer").arg(oldestWorking.toString())};
 }
@@ -33,7 +33,7 @@ std::optional<CheckResult> findTimeZoneRisk(const JarInfo &jar, const QString &u
         server.variables.value(u"system_time_zone"_s) == "UTC"_L1)
         return std::nullopt;
     return CheckResult{
-        ProbeStatus::Warned,
+        State::Warning,
         Text::tr("%1 rejects some time zones of the database host, such as daylight saving time")
             .arg(jar.name()),
         Text::tr("Use Connector/J 8.0.23 or newer, or add that host's time zone to the JDBC URL, "
@@ -51,7 +51,7 @@ std::optional<CheckResult> findPublicKeyRisk(const QString &urlOptions, const My
         urlOption(urlOptions, u"allowPublicKeyRetrieval"_s).toLower() == "true"_L1)
         return std::nullopt;
     return CheckResult{
-        ProbeStatus::Warned,
+        State::Warning,
         Text::tr("The driver rejects %1 without encryption until another client has signed in")
             .arg(server.authPlugin),
         Text::tr("Add allowPublicKeyRetrieval=true to the JDBC URL")};
@@ -64,7 +64,7 @@ std::optional<CheckResult> findUnknownProductName(const JarInfo &jar, const Jdbc
     if (reply.kind != JdbcReply::Kind::Connected || reply.product == "MySQL"_L1)
         return std::nullopt;
     return CheckResult{
-        ProbeStatus::Failed,
+        State::Error,
         Text::tr("%1 does not report the database as MySQL, so analytics will not recognize it")
             .arg(jar.name()),
         Text::tr("Add useMysqlMetadata=true to the JDBC URL, or use MySQL Connector/J")};
@@ -98,11 +98,11 @@ DriverTest testMySqlDriver(const ProbeRun &run, const ProbeInput &input, const M
     CheckResult &result = test.result;
     if (const auto failure = test.reply ? findUnknownProductName(jar, *test.reply) : std::nullopt)
         return {*failure, test.reply};
-    if (result.status == ProbeStatus::Passed && server.tellsTlsVersion)
+    if (result.status == State::Passed && server.tellsTlsVersion)
         result.facts.isEncrypted = !test.reply.value().tlsVersion.isEmpty();
 
     std::optional<CheckResult> risk = findTimeZoneRisk(jar, mysql.urlOptions, server);
-    if (result.status == ProbeStatus::Failed) {
+    if (result.status == State::Error) {
         constexpr QLatin1StringView kInvalidAttributeState{"01S00"};
         if (test.reply && isBrokenHandshake(*test.reply, server))
             offerWorkingEncryption(result, input);

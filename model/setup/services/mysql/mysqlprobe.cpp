@@ -18,7 +18,7 @@ void reportGreeting(ProbeRun &run, const DatabaseConnection &mysql, const MySqlG
 {
     run.report(
         CheckId::Server,
-        {ProbeStatus::Passed,
+        {State::Passed,
          Text::tr("%1 responds: %2").arg(databaseHostAndPort(mysql), greeting.version.text()),
          {},
          {{u"authPlugin"_s, run.redacted(greeting.authPlugin)},
@@ -57,7 +57,7 @@ void reportMySqlTls(ProbeRun &run, const ProbeInput &input, const MySqlGreeting 
         tlsMode.policy == TlsMode::Policy::EncryptIfOffered)
         return run.report(
             CheckId::Tls,
-            {ProbeStatus::Warned,
+            {State::Warning,
              Text::tr("The connection is not encrypted: the server does not support it"),
              Text::tr("Turn on TLS on the server, or add useSSL=false to the JDBC URL"),
              details,
@@ -94,10 +94,10 @@ void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlGree
     if (wasRefusedForLackOfTls(run, greeting, credentials, session))
         return reportUnusableEncryption(
             run, input,
-            {ProbeStatus::Failed,
+            {State::Error,
              Text::tr("%1 can sign in only over an encrypted connection").arg(credentials.user)});
     if (credentials.useTls && isClientLibraryError(code))
-        run.report(CheckId::Tls, ProbeStatus::Skipped,
+        run.report(CheckId::Tls, State::NotChecked,
                    Text::tr("The connection ended before this check"));
     else // After a refused sign-in, the client library no longer knows the TLS version.
         reportMySqlTls(run, input, greeting, credentials.useTls ? u"TLS"_s : QString());
@@ -113,8 +113,7 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handsh
         if (const JarInfo jar = identifyJar(path); wouldIgnoreSslMode(jar, input)) {
             reportUnusableEncryption(
                 run, input,
-                {ProbeStatus::Failed,
-                 Text::tr("%1 ignores the URL parameter sslMode").arg(jar.name())});
+                {State::Error, Text::tr("%1 ignores the URL parameter sslMode").arg(jar.name())});
             return false;
         }
     }
@@ -142,7 +141,7 @@ bool reportConnection(ProbeRun &run, const ProbeInput &input, const MySqlGreetin
         tlsMode.isSetInUrl) {
         reportUnusableEncryption(
             run, input,
-            {.status = ProbeStatus::Failed,
+            {.status = State::Error,
              .summary = Text::tr("The driver does not encrypt a connection, although the URL "
                                  "parameters ask for that"),
              .facts = {.isEncrypted = false}});
@@ -165,8 +164,8 @@ void runServerChecks(ProbeRun &run, const ProbeInput &input, const MySqlServer &
     const CheckResult databasesResult = checkDatabasesExist(input, server);
     reportResult(run, CheckId::Databases,
                  withAdministrator(databasesResult, input, server.administrator));
-    if (databasesResult.status == ProbeStatus::Failed)
-        run.report(CheckId::DatabasePrivileges, ProbeStatus::Skipped,
+    if (databasesResult.status == State::Error)
+        run.report(CheckId::DatabasePrivileges, State::NotChecked,
                    Text::tr("Requires the databases"));
     else
         reportResult(run, CheckId::DatabasePrivileges, checkPrivileges(input, server));
@@ -192,7 +191,7 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
             CheckId::SignIn, describeLastMySqlError(session, input, run),
             Text::tr("Requires the sign-in"), {{u"errorCode"_s, int(session.errorCode())}});
     }
-    DriverTest driver{{ProbeStatus::Skipped, {}}};
+    DriverTest driver{{State::NotChecked, {}}};
     if (!input.isQuickTest) {
         // The write comes first, because the driver may use up the time of the session.
         server->testWriteResult = performTestWrite(session, input, run, *server);
@@ -202,8 +201,7 @@ void testMySql(ProbeRun &run, const ProbeInput &input)
     }
     if (!reportConnection(run, input, handshake->greeting, session, driver))
         return;
-    run.report(CheckId::SignIn, ProbeStatus::Passed,
-               Text::tr("Signed in as %1").arg(server->account), {},
+    run.report(CheckId::SignIn, State::Passed, Text::tr("Signed in as %1").arg(server->account), {},
                {{u"account"_s, server->account}});
     runServerChecks(run, input, *server);
     reportResult(run, CheckId::Driver, driver.result);

@@ -50,7 +50,7 @@ QString findNamesDifferingOnlyInCase(const QList<PlannedDatabase> &databasesInPl
 CheckResult nameCollisionFailure(const MySqlServer &server, const QString &names,
                                  const ProbeFacts &facts)
 {
-    return {ProbeStatus::Failed,
+    return {State::Error,
             Text::tr("%1 are the same database on this server").arg(names),
             Text::tr("Names are not case-sensitive there (lower_case_table_names is %1). Use "
                      "different names")
@@ -212,12 +212,12 @@ CheckResult checkPrivileges(const ProbeInput &input, const MySqlServer &server)
                         {u"missing"_s, allMissingPrivileges},
                         {u"databases"_s, databases}};
     if (allMissingPrivileges.isEmpty())
-        return {ProbeStatus::Passed,
+        return {State::Passed,
                 Text::tr("%1 has all privileges on every database").arg(server.account),
                 {},
                 details};
     return {
-        ProbeStatus::Failed,
+        State::Error,
         Text::tr("%1 needs the privileges %2 on %3")
             .arg(server.account, allMissingPrivileges.join(u", "_s), abbreviatedList(databases)),
         Text::tr("For each of them: GRANT ALL PRIVILEGES ON %1 TO %2")

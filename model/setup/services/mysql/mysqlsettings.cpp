@@ -37,11 +37,11 @@ QList<CheckResult> findReadOnlyIssues(const ProbeInput &input, const MySqlServer
     if (!isReadOnlyEvenForAdmins && !server.isVariableOn(u"read_only"_s))
         return {};
     if (input.isSpareHost)
-        return {{ProbeStatus::Warned, Text::tr("The server is read-only"),
+        return {{State::Warning, Text::tr("The server is read-only"),
                  Text::tr("The driver does not skip a read-only server. After a failover, writes "
                           "fail until you turn off read_only")}};
-    return {{isReadOnlyEvenForAdmins || !userCanBypassReadOnlyMode(server) ? ProbeStatus::Failed
-                                                                           : ProbeStatus::Warned,
+    return {{isReadOnlyEvenForAdmins || !userCanBypassReadOnlyMode(server) ? State::Error
+                                                                           : State::Warning,
              Text::tr("The server is read-only"),
              Text::tr("Enter the primary server, not a replica, or turn off read_only")}};
 }
@@ -57,8 +57,7 @@ QList<CheckResult> findClockIssues(const MySqlServer &server)
     const QString summary = server.clockAheadSeconds > 0
                                 ? Text::tr("The server's clock is %1 ahead of this computer's")
                                 : Text::tr("The server's clock is %1 behind this computer's");
-    return {{ProbeStatus::Warned,
-             summary.arg(formatSeconds(std::chrono::seconds(clockSkewSeconds))),
+    return {{State::Warning, summary.arg(formatSeconds(std::chrono::seconds(clockSkewSeconds))),
              Text::tr("Synchronize the clocks of all hosts (NTP)")}};
 }
 
@@ -75,7 +74,7 @@ QList<CheckResult> warnIfSomeTablesAreMissing(const MySqlServer &server,
         !server.hasAnyOfTables(database, {u"REG_PATH"_s}) ||
         server.hasTables(database, TableCreationMethod::ServerScript))
         return {otherTablesWarning(database.name, missingScripts.join(u", "_s))};
-    return {{ProbeStatus::Warned,
+    return {{State::Warning,
              Text::tr("%1 contains only some of its tables: a script or -Dsetup was interrupted")
                  .arg(database.name),
              Text::tr("Drop %1 and create it again before you run its script").arg(database.name)}};
@@ -92,7 +91,7 @@ CheckResult zeroDatesRejectedWarning(const QString &script)
                              ? Text::tr("DAS Setup can still create the tables. By hand, run %1 "
                                         "after SET SESSION sql_mode=''")
                              : Text::tr("DAS Setup can still create the tables. By hand, run %1");
-    return {ProbeStatus::Warned, summary, hint.arg(script)};
+    return {State::Warning, summary, hint.arg(script)};
 }
 
 } // namespace

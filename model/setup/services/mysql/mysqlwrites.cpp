@@ -80,7 +80,7 @@ QList<CheckResult> findNewMyIsamTableIssues(const ProbeInput &input, const MySql
 {
     if (!productCreatesMyIsamTables(input) || substitutesInnoDbForMyIsam(server))
         return {};
-    const auto issue = [](ProbeStatus status, const QString &summary) {
+    const auto issue = [](State status, const QString &summary) {
         return QList<CheckResult>{{status,
                                    summary,
                                    Text::tr("Let the stores use InnoDB"),
@@ -88,14 +88,14 @@ QList<CheckResult> findNewMyIsamTableIssues(const ProbeInput &input, const MySql
                                    {.fix = SuggestedFix::UseInnoDb}}};
     };
     if (isMyIsamDisabled(server))
-        return issue(ProbeStatus::Failed,
+        return issue(State::Error,
                      Text::tr("MyISAM is disabled on the server, but the stores use it"));
     if (server.usesGroupReplication())
         return issue(
-            ProbeStatus::Failed,
+            State::Error,
             Text::tr("Group replication refuses writes to the MyISAM tables of the stores"));
     if (server.isGaleraWithoutMyIsam())
-        return issue(ProbeStatus::Failed,
+        return issue(State::Error,
                      Text::tr("Galera does not replicate the MyISAM tables of the stores"));
     return {};
 }
@@ -106,7 +106,7 @@ QList<CheckResult> findExistingMyIsamTableIssues(const ProbeInput &input, const 
 {
     if (server.myIsamTables.isEmpty())
         return {};
-    CheckResult issue{ProbeStatus::Failed,
+    CheckResult issue{State::Error,
                       {},
                       Text::tr("Stop the servers, and run this for each of these tables: %1")
                           .arg(innoDbConversionStatements(server).first().chopped(1))};
@@ -115,7 +115,7 @@ QList<CheckResult> findExistingMyIsamTableIssues(const ProbeInput &input, const 
     } else if (server.isGaleraWithoutMyIsam()) {
         issue.summary = Text::tr("Galera does not replicate these MyISAM tables: %1");
     } else {
-        issue.status = ProbeStatus::Warned;
+        issue.status = State::Warning;
         issue.summary = Text::tr("Purging and Spark scripts can hang on these MyISAM tables, and "
                                  "new events then wait: %1");
     }
@@ -132,7 +132,7 @@ QList<CheckResult> findUnreplicableTableIssues(const MySqlServer &server)
     if (server.testWriteResult.errorCode == kGroupReplicationErrorCode &&
         !server.tablesWithoutPrimaryKey.isEmpty())
         issues.append(
-            {ProbeStatus::Failed,
+            {State::Error,
              Text::tr("Group replication refuses writes to these tables without a primary key: %1")
                  .arg(abbreviatedList(server.tablesWithoutPrimaryKey)),
              server.supportsInvisibleColumns()
@@ -166,7 +166,7 @@ QList<CheckResult> findPrimaryKeyRequirementIssues(const ProbeInput &input,
             : Text::tr(
                   "The server refuses tables without a primary key, which the product's script "
                   "would create in %1");
-    CheckResult issue{ProbeStatus::Failed, summary.arg(abbreviatedList(emptyDatabases)),
+    CheckResult issue{State::Error, summary.arg(abbreviatedList(emptyDatabases)),
                       Text::tr("Use a server that accepts such tables, or MySQL 8.0.23 or newer")};
     if (server.supportsInvisibleColumns()) {
         issue.hint = Text::tr("Let DAS Setup create the tables, which adds invisible keys");
@@ -180,7 +180,7 @@ QList<CheckResult> findTestWriteIssues(const MySqlServer &server)
     const MySqlTestWriteResult &write = server.testWriteResult;
     if (write.errorCode == kStatementBinlogErrorCode || usesStatementBasedBinlog(server))
         return {
-            {ProbeStatus::Failed,
+            {State::Error,
              Text::tr("binlog_format is STATEMENT, so the server refuses writes at the isolation "
                       "level READ COMMITTED, and the nodes cannot start"),
              Text::tr("Set binlog_format to ROW or MIXED in my.cnf, and restart the server")}};
@@ -190,7 +190,7 @@ QList<CheckResult> findTestWriteIssues(const MySqlServer &server)
     if (write.fault.summary.isEmpty() || isCausedByMissingPrimaryKey ||
         isLockOrPrivilegeError(write.errorCode))
         return {};
-    return {{ProbeStatus::Failed, Text::tr("A test write failed: %1").arg(write.fault.summary),
+    return {{State::Error, Text::tr("A test write failed: %1").arg(write.fault.summary),
              write.fault.hint}};
 }
 

@@ -30,7 +30,7 @@ bool checkReachabilityAndTls(ProbeRun &run, const DatabaseConnection &server,
         return false;
     }
     run.report(CheckId::Server,
-               {ProbeStatus::Passed,
+               {State::Passed,
                 Text::tr("%1 responds: %2").arg(databaseHostAndPort(server), server.type->title),
                 {},
                 {},
@@ -101,7 +101,7 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &han
     const DatabaseConnection &connection = input.plan.connection();
     const auto reply = runPostgresSessions(run, connection, handshake, signInAttempts.sessions);
     if (!reply) {
-        run.report(CheckId::SignIn, ProbeStatus::Skipped,
+        run.report(CheckId::SignIn, State::NotChecked,
                    Text::tr("User and databases were not tested"), reply.error().text());
         return false;
     }
@@ -116,12 +116,11 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const PostgresHandshake &han
     const QStringList signedInUsers = server.users.keys();
     const ProbeError fault = signInAttempts.failures.value(
         0, {Text::tr("%1 signed in").arg(abbreviatedList(signedInUsers)), {}});
-    run.report(CheckId::SignIn,
-               {signInAttempts.failures.isEmpty() ? ProbeStatus::Passed : ProbeStatus::Failed,
-                fault.summary,
-                fault.hint,
-                {{u"accounts"_s, signedInUsers}},
-                {.version = run.redacted(server.version)}});
+    run.report(CheckId::SignIn, {signInAttempts.failures.isEmpty() ? State::Passed : State::Error,
+                                 fault.summary,
+                                 fault.hint,
+                                 {{u"accounts"_s, signedInUsers}},
+                                 {.version = run.redacted(server.version)}});
     return !signedInUsers.isEmpty();
 }
 
@@ -182,9 +181,9 @@ DriverTest testPostgresDriver(ProbeRun &run, const ProbeInput &input,
     if (const std::optional<CheckResult> failure = findDriverWithoutScram(input, needsScram))
         return {*failure};
     if (input.isSpareHost)
-        return {{ProbeStatus::Skipped, Text::tr("The driver connects only to the primary server")}};
+        return {{State::NotChecked, Text::tr("The driver connects only to the primary server")}};
     const std::optional<CheckResult> refusal = findRefusedStartupParameter(run, input, handshake);
-    if (refusal && refusal->status == ProbeStatus::Failed)
+    if (refusal && refusal->status == State::Error)
         return {*refusal};
     // On an unencrypted connection, a malicious server could obtain the password by requesting a
     // weaker authentication method. The JDBC driver therefore connects through a local proxy (the
@@ -198,7 +197,7 @@ DriverTest testPostgresDriver(ProbeRun &run, const ProbeInput &input,
                                           .tlsMode = handshake.tlsMode,
                                           .relayPort = relay ? relay->port() : 0});
     // Whether the driver sends the refused parameter depends on its version.
-    if (refusal && test.result.status == ProbeStatus::Failed)
+    if (refusal && test.result.status == State::Error)
         test.result.hint = refusal->hint;
     return refusal && !test.reply ? DriverTest{*refusal} : test;
 }

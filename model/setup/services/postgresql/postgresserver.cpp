@@ -68,8 +68,8 @@ CheckResult describeSufficientPrivileges(const PostgresServer &server, const QVa
     users.removeDuplicates();
     untestedDatabases.removeDuplicates();
     if (users.isEmpty())
-        return {ProbeStatus::Skipped, Text::tr("Requires the databases"), {}, details};
-    return {ProbeStatus::Passed,
+        return {State::NotChecked, Text::tr("Requires the databases"), {}, details};
+    return {State::Passed,
             untestedDatabases.isEmpty()
                 ? Text::tr("%1 has all privileges on every database").arg(abbreviatedList(users))
                 : Text::tr("%1 has all privileges on the tested databases. Not tested: %2")
@@ -130,7 +130,7 @@ CheckResult checkDatabasesExist(const ProbeInput &input, const PostgresServer &s
 CheckResult checkPrivileges(const PostgresServer &server)
 {
     if (server.databases.isEmpty())
-        return {ProbeStatus::Skipped, Text::tr("Requires the databases")};
+        return {State::NotChecked, Text::tr("Requires the databases")};
     // The report describes the missing privileges of the first affected database in full, and only
     // names the other affected databases.
     ProbeError firstPrivilegeError;
@@ -152,8 +152,7 @@ CheckResult checkPrivileges(const PostgresServer &server)
             u"; "_s + Text::tr("similar problems with %1")
                           .arg(abbreviatedList(databasesLackingPrivileges.mid(1)));
     if (!databasesLackingPrivileges.isEmpty())
-        return {ProbeStatus::Failed, firstPrivilegeError.summary, firstPrivilegeError.hint,
-                details};
+        return {State::Error, firstPrivilegeError.summary, firstPrivilegeError.hint, details};
     return describeSufficientPrivileges(server, details);
 }
 
@@ -174,12 +173,12 @@ CheckResult checkCharacterSets(const PostgresServer &server)
     nonUtf8Databases.removeDuplicates();
     const QVariantMap details{{u"databases"_s, databases}};
     if (!nonUtf8Databases.isEmpty())
-        return {ProbeStatus::Warned,
+        return {State::Warning,
                 Text::tr("%1 cannot store all letters in the names of users, APIs or places")
                     .arg(abbreviatedList(nonUtf8Databases)),
                 Text::tr("Create the databases again with ENCODING 'UTF8' TEMPLATE template0"),
                 details};
-    return {ProbeStatus::Passed,
+    return {State::Passed,
             databases.isEmpty() ? Text::tr("The databases are missing")
                                 : Text::tr("The character sets are correct"),
             {},
@@ -209,11 +208,11 @@ CheckResult checkServerSettings(const ProbeInput &input, const PostgresServer &s
     const QVariantMap details{{u"tables"_s, tables},
                               {u"acceptedWrite"_s, server.hasPassedWriteTest}};
     if (!server.isWritable && !input.isSpareHost)
-        return {ProbeStatus::Failed, Text::tr("The server is read-only"),
+        return {State::Error, Text::tr("The server is read-only"),
                 Text::tr("Enter the primary server, or all servers as a list of hosts"), details};
     if (lacksNeededUpsert(input, server))
         issues.append(
-            {ProbeStatus::Warned,
+            {State::Warning,
              Text::tr(
                  "PostgreSQL %1 does not support ON CONFLICT, which Spark and the event store use")
                  .arg(server.version),
@@ -276,7 +275,7 @@ std::optional<CheckResult> findDriverWithoutScram(const ProbeInput &input, bool 
     if (!needsScram || jar.version.isNull() || supportsScram(jar))
         return std::nullopt;
     return CheckResult{
-        ProbeStatus::Failed,
+        State::Error,
         Text::tr("%1 does not support SCRAM passwords, which the user has").arg(jar.name()),
         Text::tr("Use PostgreSQL JDBC 42.2.29 with Java 8 on the nodes. For Java 7, SET "
                  "password_encryption "

@@ -66,7 +66,7 @@ QList<SqlSession> sessionsForWriteTest(const DatabaseType &type, const PostgresS
 
 CheckResult poolerBreaksPreparedStatementsError()
 {
-    return {ProbeStatus::Failed,
+    return {State::Error,
             Text::tr("A pooler such as PgBouncer shares each server connection and its prepared "
                      "statements among clients, so the nodes would lose events"),
             Text::tr("Add prepareThreshold=0 to the URL parameters, or set pool_mode to session"),
@@ -105,10 +105,10 @@ void testWritesAndPreparedStatements(const ProbeRun &run, const ProbeInput &inpu
         if (!fault)
             server.hasPassedWriteTest |= !sessions[i].statements.isEmpty();
         else if (!firstFailure && result.error.isEmpty())
-            firstFailure = {ProbeStatus::Warned,
+            firstFailure = {State::Warning,
                             Text::tr("The test transactions did not finish in time"), fault->hint};
         else if (!firstFailure)
-            firstFailure = {ProbeStatus::Failed,
+            firstFailure = {State::Error,
                             Text::tr("A test transaction in %1 failed: %2")
                                 .arg(sessions[i].database, fault->summary),
                             fault->hint};
@@ -130,7 +130,7 @@ std::optional<CheckResult> findRefusedStartupParameter(ProbeRun &run, const Prob
         });
     if (anyDatasourceHasSchema && serverRefusesParameter(u"search_path"_s, u"public"_s))
         return CheckResult{
-            ProbeStatus::Failed,
+            State::Error,
             Text::tr("The pooler refuses connections whose JDBC URL contains currentSchema"),
             Text::tr("Remove the schema from the plan, and make it the default instead: ALTER ROLE "
                      "... IN DATABASE ... SET search_path = ...")};
@@ -139,7 +139,7 @@ std::optional<CheckResult> findRefusedStartupParameter(ProbeRun &run, const Prob
         !serverRefusesParameter(u"extra_float_digits"_s, u"2"_s))
         return std::nullopt;
     return CheckResult{
-        driverVersion.isNull() ? ProbeStatus::Warned : ProbeStatus::Failed,
+        driverVersion.isNull() ? State::Warning : State::Error,
         Text::tr("The pooler refuses the parameter extra_float_digits, which drivers before 42.7.5 "
                  "send when they connect"),
         Text::tr("Add ignore_startup_parameters = extra_float_digits to pgbouncer.ini")};

@@ -74,11 +74,11 @@ void SvnConnectionTest::run()
     if (!checkServerResponds() || !checkCertificateAndSignIn() || !checkReadAccess())
         return;
     if (m_session.tryCommit(m_repository)) {
-        m_run.report(CheckId::Committing, ProbeStatus::Passed,
+        m_run.report(CheckId::Committing, State::Passed,
                      Text::tr("The user can commit. The test committed nothing"));
     } else {
         const ProbeError fault = describeFailure(CheckId::Committing);
-        m_run.report(CheckId::Committing, ProbeStatus::Failed, fault.summary, fault.hint);
+        m_run.report(CheckId::Committing, State::Error, fault.summary, fault.hint);
         if (m_run.remainingMs() == 0 || m_session.failure() == SvnFailure::TimedOut)
             return m_run.skipRemainingChecks(Text::tr("Not tested: the time was up"));
     }
@@ -99,8 +99,8 @@ bool SvnConnectionTest::checkServerResponds()
     QVariantMap details{{u"address"_s, m_handshake.address}};
     if (!m_handshake.http.server.isEmpty())
         details.insert(u"server"_s, m_run.redacted(m_handshake.http.server));
-    m_run.report(CheckId::Server, ProbeStatus::Passed, Text::tr("%1 responds").arg(hostAndPort()),
-                 {}, details);
+    m_run.report(CheckId::Server, State::Passed, Text::tr("%1 responds").arg(hostAndPort()), {},
+                 details);
     return true;
 }
 
@@ -124,7 +124,7 @@ bool SvnConnectionTest::checkCertificateAndSignIn()
         return false;
     }
     if (m_isSessionOpen || failure == SvnFailure::Forbidden)
-        m_run.report(CheckId::SignIn, ProbeStatus::Passed,
+        m_run.report(CheckId::SignIn, State::Passed,
                      m_session.wereCredentialsRequested()
                          ? Text::tr("Signed in as %1").arg(m_user)
                          : Text::tr("The server does not require a user so far"));
@@ -136,7 +136,7 @@ bool SvnConnectionTest::checkReadAccess()
     if (!m_isSessionOpen || !m_session.readRepositoryInfo(m_repository)) {
         const bool isForbidden = m_session.failure() == SvnFailure::Forbidden;
         if (isForbidden)
-            m_run.report(CheckId::Repository, ProbeStatus::Skipped, Text::tr("Not visible"));
+            m_run.report(CheckId::Repository, State::NotChecked, Text::tr("Not visible"));
         const CheckId check = isForbidden ? CheckId::Reading : CheckId::Repository;
         m_run.failAndSkipRemaining(check, describeFailure(check),
                                    isForbidden ? Text::tr("Not tested: cannot read")
@@ -154,7 +154,7 @@ bool SvnConnectionTest::checkReadAccess()
     // Warn if the repository already contains files. A new node's first checkout would replace the
     // node's local files that have the same names.
     if (m_repository.checkoutFolderHasFiles)
-        m_run.report(CheckId::Reading, ProbeStatus::Warned,
+        m_run.report(CheckId::Reading, State::Warning,
                      Text::tr("The repository already contains files. They replace folders of the "
                               "same names on a new node"),
                      Text::tr("Keep them if your cluster already uses this folder. A new cluster "
@@ -162,7 +162,7 @@ bool SvnConnectionTest::checkReadAccess()
                      details);
     else
         m_run.report(
-            CheckId::Reading, ProbeStatus::Passed,
+            CheckId::Reading, State::Passed,
             m_repository.missingCheckoutFolders.isEmpty()
                 ? Text::tr("Read access is OK")
                 : Text::tr("Read access is OK. The committing node will create the folder %1")
@@ -236,9 +236,9 @@ void SvnConnectionTest::reportCertificate()
                                            failure == SvnFailure::Cancelled ||
                                            failure == SvnFailure::Other;
     if (isCertificateStateUnknown && !m_session.wereCredentialsRequested())
-        return m_run.report(CheckId::Certificate, ProbeStatus::Skipped, Text::tr("Not visible"));
+        return m_run.report(CheckId::Certificate, State::NotChecked, Text::tr("Not visible"));
     if (failure != SvnFailure::UntrustedCertificate)
-        return m_run.report(CheckId::Certificate, ProbeStatus::Passed,
+        return m_run.report(CheckId::Certificate, State::Passed,
                             Text::tr("The certificate is trusted"));
     const SvnCertificate certificate = m_session.certificate();
     const QVariantMap details{{u"subject"_s, m_run.redacted(certificate.subject)},
@@ -248,7 +248,7 @@ void SvnConnectionTest::reportCertificate()
                               {u"sha256"_s, certificate.sha256Fingerprint},
                               {u"sha1"_s, certificate.sha1Fingerprint},
                               {u"failures"_s, certificate.distrustReasons}};
-    m_run.report(CheckId::Certificate, ProbeStatus::Warned,
+    m_run.report(CheckId::Certificate, State::Warning,
                  Text::tr("The certificate is not trusted: %1. Subject %2, issuer %3, valid from "
                           "%4 until %5, SHA-256 %6, SHA-1 %7")
                      .arg(certificate.distrustReasons.join(", "_L1),
@@ -266,7 +266,7 @@ void SvnConnectionTest::reportRepositoryInfo()
                               {u"root"_s, m_run.redacted(m_repository.root)},
                               {u"revision"_s, m_repository.revision}};
     m_run.report(CheckId::Repository,
-                 {ProbeStatus::Passed,
+                 {State::Passed,
                   Text::tr("A repository at revision %1").arg(m_repository.revision),
                   {},
                   details,
@@ -281,7 +281,7 @@ void SvnConnectionTest::reportServerVersion()
     const QString version =
         reportedVersion.isEmpty() ? m_session.queryMinimumServerVersion() : reportedVersion;
     if (version.isEmpty())
-        return m_run.report(CheckId::Version, ProbeStatus::Skipped,
+        return m_run.report(CheckId::Version, State::NotChecked,
                             Text::tr("The version of the server is unknown"));
     const QVersionNumber versionNumber = QVersionNumber::fromString(version);
     const QString versionText = reportedVersion.isEmpty()
@@ -293,17 +293,17 @@ void SvnConnectionTest::reportServerVersion()
     const ProbeFacts facts{.version = reportedVersion};
     if (versionNumber < QVersionNumber(1, 7))
         return m_run.report(CheckId::Version,
-                            {ProbeStatus::Warned,
+                            {State::Warning,
                              Text::tr("%1 is too old: 1.7 or newer is required").arg(versionText),
                              Text::tr("Update the server"), details, facts});
-    m_run.report(CheckId::Version, {ProbeStatus::Passed, versionText, {}, details, facts});
+    m_run.report(CheckId::Version, {State::Passed, versionText, {}, details, facts});
 }
 
 void SvnConnectionTest::reportClockDifference()
 {
     const std::optional<QDateTime> date = parseHttpDate(m_handshake.http.date);
     if (!date)
-        return m_run.report(CheckId::Clock, ProbeStatus::Skipped,
+        return m_run.report(CheckId::Clock, State::NotChecked,
                             Text::tr("The time of the server is unknown"));
     const CheckResult clockResult = checkClockDifference(
         hostAndPort(), *date, m_handshake.localTimeAtResponse, std::chrono::seconds(1));
