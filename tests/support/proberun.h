@@ -1,6 +1,7 @@
 #pragma once
 
 #include "setup/services/probe.h"
+#include "setup/services/probecatalog.h"
 
 namespace das::test {
 
@@ -37,10 +38,10 @@ inline QString formatReports(const QList<ProbeReport> &reports)
 {
     QString text;
     for (const ProbeReport &report : reports)
-        text += probeStatusName(report.status) + QStringLiteral(" ") + report.probe +
-                QStringLiteral(" ") + checkName(report.check) + QStringLiteral(" ") +
-                report.target + QStringLiteral(": ") + report.summary + QStringLiteral(". ") +
-                report.hint + QStringLiteral("\n");
+        text += probeStatusName(report.status) + QStringLiteral(" ") +
+                serviceWithId(report.service).name + QStringLiteral(" ") + checkName(report.check) +
+                QStringLiteral(" ") + report.target + QStringLiteral(": ") + report.summary +
+                QStringLiteral(". ") + report.hint + QStringLiteral("\n");
     return text;
 }
 

@@ -24,13 +24,13 @@ using ResultSemaphore = std::shared_ptr<QSemaphore>;
 /// Returns a fake connection test that reports `predefinedResults` without using the network.
 /// If `resultPermits` is set, the fake test waits for a permit before it reports each result. It
 /// ignores its timeout, so that the result does not depend on the speed of the computer.
-inline ProbeTask fakeConnectionTest(const QString &probeId, const QString &target,
+inline ProbeTask fakeConnectionTest(ServiceId service, const QString &target,
                                     const QString &planFieldKey,
                                     const QList<FakeCheckResult> &predefinedResults,
                                     const ResultSemaphore &resultPermits = {})
 {
     ProbeTask task;
-    task.probe = probeId;
+    task.service = service;
     task.target = target;
     task.where = planFieldKey;
     for (const FakeCheckResult &check : predefinedResults)
@@ -55,10 +55,10 @@ inline ProbeTask fakeConnectionTest(const QString &probeId, const QString &targe
 }
 
 /// Returns a fake connection test that reports nothing until it is cancelled.
-inline ProbeTask hangingConnectionTest(const QString &probeId, const QString &target,
+inline ProbeTask hangingConnectionTest(ServiceId service, const QString &target,
                                        const QString &planFieldKey)
 {
-    return fakeConnectionTest(probeId, target, planFieldKey, {{CheckId::Server, State::Error}},
+    return fakeConnectionTest(service, target, planFieldKey, {{CheckId::Server, State::Error}},
                               std::make_shared<QSemaphore>());
 }
 

@@ -8,6 +8,7 @@
 #include "setup/services/databases/nodedrivers.h"
 #include "setup/services/probecatalog.h"
 #include "setup/services/proberunner.h"
+#include "setup/services/probescope.h"
 #include "setup/services/probestate.h"
 #include "setup/services/testresults.h"
 
@@ -63,7 +64,7 @@ Row rowOfReport(const ProbeReport &report)
 
 QJsonObject probeReportToJson(const ProbeReport &report)
 {
-    return {{u"probe"_s, report.probe},
+    return {{u"probe"_s, serviceWithId(report.service).name},
             {u"check"_s, checkName(report.check)},
             {u"target"_s, report.target},
             {u"where"_s, report.where},
@@ -74,41 +75,28 @@ QJsonObject probeReportToJson(const ProbeReport &report)
             {u"tookMs"_s, qint64(report.duration.count())}};
 }
 
-QStringList probeNames()
+QStringList serviceNames()
 {
     QStringList names;
-    for (const Probe &probe : probeCatalog())
-        names.append(probe.name);
+    for (const Service &service : allServices())
+        names.append(service.name);
     return names;
 }
 
-/// Splits the value of --only into names of connection tests. Fails if a name is unknown.
-Result<QStringList> parseProbeNames(const QString &commaSeparatedNames)
+/// Returns the services that the value of --only names. Fails if a name is unknown.
+Result<ServiceIds> parseServiceNames(const QString &commaSeparatedNames)
 {
-    const QStringList validProbeNames = probeNames();
-    QStringList names;
+    ServiceIds ids;
     for (const QString &listedName : commaSeparatedNames.split(u',', Qt::SkipEmptyParts)) {
         const QString name = listedName.trimmed();
-        if (!validProbeNames.contains(name))
+        const auto service = std::ranges::find_if(
+            allServices(), [&name](const Service &row) { return row.name == name; });
+        if (service == allServices().end())
             return fail(Text::tr("--only: unknown test %1; use %2")
-                            .arg(name, validProbeNames.join(", "_L1)));
-        names.append(name);
+                            .arg(name, serviceNames().join(", "_L1)));
+        ids |= service->id;
     }
-    return names;
-}
-
-/// Returns the names of the passwords that the selected connection tests need.
-QStringList requiredPasswordNames(const ClusterPlan &plan, const QStringList &selectedProbeNames)
-{
-    QStringList passwordNames;
-    const auto isProbeSelected = [&selectedProbeNames](const QString &name) {
-        return selectedProbeNames.isEmpty() || selectedProbeNames.contains(name);
-    };
-    if (isProbeSelected(kDatabaseProbeName))
-        passwordNames.append(databasePasswordNames(plan));
-    if (isProbeSelected(kSvnProbeName) && plan.deploymentSync.kind == DeploymentSyncKind::Svn)
-        passwordNames.append(u"svn.password"_s);
-    return passwordNames;
+    return ids;
 }
 
 /// Summarizes all passed connection tests of one service, such as the database, in a single row.
@@ -138,7 +126,8 @@ bool hasSkippedSignIn(const QList<ProbeReport> &reports)
 /// Prints the results of the connection tests for one service, such as the database. To keep the
 /// output short, all passed tests share one line. Consecutive tests that were skipped for the same
 /// reason and target also share a line.
-void printServiceReports(const QList<ProbeReport> &reports, const CommandContext &context)
+void printServiceReports(const QString &name, const QList<ProbeReport> &reports,
+                         const CommandContext &context)
 {
     QList<ProbeReport> passedReports;
     QList<ProbeReport> reportsToPrintIndividually;
@@ -159,10 +148,9 @@ void printServiceReports(const QList<ProbeReport> &reports, const CommandContext
         rows.append(rowOfReport(report));
     rows = withEqualRowsMerged(rows);
     for (Row &row : rows)
-        row.subject.prepend(reports.first().probe + u"  "_s);
+        row.subject.prepend(name + u"  "_s);
     if (hasSkippedSignIn(reports))
-        rows.append({u"not tested"_s, reports.first().probe,
-                     Text::tr("The user and the password were not tested")});
+        rows.append({u"not tested"_s, name, Text::tr("The user and the password were not tested")});
     context.printRows(rows);
 }
 
@@ -173,11 +161,11 @@ void printProbeReports(const QList<ProbeReport> &reports, CommandContext &contex
             context.jsonItems.append(probeReportToJson(report));
         return context.printJsonItems();
     }
-    for (const QString &service : probeNames()) {
+    for (const Service &service : allServices()) {
         QList<ProbeReport> serviceReports = reports;
         serviceReports.removeIf(
-            [&service](const ProbeReport &report) { return report.probe != service; });
-        printServiceReports(serviceReports, context);
+            [&service](const ProbeReport &report) { return report.service != service.id; });
+        printServiceReports(service.name, serviceReports, context);
     }
     const auto count = [&reports](State status) {
         return QString::number(std::ranges::count(reports, status, &ProbeReport::status));
@@ -210,29 +198,32 @@ void runProbeTasks(const ProbeInput &input, const QList<ProbeTask> &tasks,
 
 void runProbe(CommandContext &context)
 {
-    const Result<QStringList> probesToRun = parseProbeNames(context.text(u"--only"_s));
-    if (!probesToRun)
-        return context.reportError(ExitUsage, probesToRun.error());
+    const Result<ServiceIds> named = parseServiceNames(context.text(u"--only"_s));
+    if (!named)
+        return context.reportError(ExitUsage, named.error());
+    const ServiceIds services = *named ? *named : kAllServices;
     const Result<std::chrono::milliseconds> timeout = parseTimeout(context);
     if (!timeout)
         return context.reportError(ExitUsage, timeout.error());
     std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
     if (!input ||
-        !loadSecrets(*input, requiredPasswordNames(input->plan, *probesToRun), context,
+        !loadSecrets(*input, requiredPasswordNames(services, input->plan), context,
                      {kAdminPasswordName, kKeystorePasswordName}) ||
         !fetchMissingJars(*input, knownBaselines(*input), context))
         return;
     const ProbeInput probeInput =
         withNodeDrivers({input->plan, input->profile, input->secrets}, inspectKnownFiles(*input));
-    const QList<ProbeTask> tasks = probeTasks(probeInput, *probesToRun);
-    for (const QString &name : *probesToRun) {
-        if (std::ranges::count(tasks, name, &ProbeTask::probe) == 0)
-            context.printMessage(name == kHostsProbeName
-                                     ? Text::tr("No node is on this computer. To check other "
-                                                "hosts, run: das-setup deploy --check")
-                                     : Text::tr("The plan has nothing to test for %1.").arg(name));
+    const QList<ProbeTask> tasks = probeTasks(probeInput, services);
+    for (const Service &service : allServices()) {
+        if (named->testFlag(service.id) &&
+            !std::ranges::contains(tasks, service.id, &ProbeTask::service))
+            context.printMessage(
+                service.id == ServiceId::Hosts
+                    ? Text::tr("No node is on this computer. To check other "
+                               "hosts, run: das-setup deploy --check")
+                    : Text::tr("The plan has nothing to test for %1.").arg(service.name));
     }
-    if (tasks.isEmpty() && !probesToRun->isEmpty())
+    if (tasks.isEmpty() && *named)
         return context.reportError(ExitUsage, {Text::tr("--only: nothing was tested")});
     runProbeTasks(probeInput, tasks, *timeout, context);
 }
@@ -253,7 +244,7 @@ Command testCommand()
              jsonOption(u"probe, check, target, where, status, summary, hint, facts, tookMs"_s),
              {u"--only"_s, OptionKind::Text,
               Text::tr("Only these services: databases, zookeeper, hbase, hdfs, svn, hosts"),
-              u"NAME,..."_s, Completion::multipleChoice(probeNames)},
+              u"NAME,..."_s, Completion::multipleChoice(serviceNames)},
              fetchJarsOption(),
              timeoutOption()},
             runProbe};

@@ -6,6 +6,7 @@
 /// also supply the template variables of product profiles.
 #include "base/plan/clusterplan.h"
 #include "base/plan/databases.h"
+#include "base/plan/serviceid.h"
 
 #include <QVariant>
 
@@ -38,11 +39,6 @@ enum class SettingScope : quint8 {
     LocalPath,    ///< As ThisComputer, for paths that may be relative to the plan file.
 };
 
-/// A group of connection tests that depend on the same settings.
-enum class TestGroup : quint8 { Databases = 1, Hadoop = 2, Subversion = 4, LocalPorts = 8 };
-Q_DECLARE_FLAGS(TestGroups, TestGroup)
-Q_DECLARE_OPERATORS_FOR_FLAGS(TestGroups)
-
 /// Describes one setting of the plan: how it is stored, labeled and accessed.
 struct Setting {
     /// The JSON key within the enclosing object, such as "masterCount".
@@ -51,7 +47,7 @@ struct Setting {
     KeyPresence presence = KeyPresence::Required;
     SettingScope scope;
     /// The connection tests whose results a change of the setting outdates.
-    TestGroups testedBy = {};
+    ServiceIds testedBy = {};
     /// The key's text in resources/guide/plan-file.md, in Markdown. tst_documents records the
     /// table.
     const char *meaning;

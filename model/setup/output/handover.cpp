@@ -39,16 +39,16 @@ QStringList creationSqlFileNames(const ClusterPlan &originalPlan)
     return names;
 }
 
-/// Adds `step` with its `tasks`, and with one for each warning in the tests of its `subjects`. A
+/// Adds `step` with its `tasks`, and with one for each warning in the tests of its `services`. A
 /// step without any task is left out.
 void addServiceStep(QList<HandoverStep> &steps, HandoverStep step, QStringList tasks,
-                    const QList<ReadinessRow::Subject> &subjects, const Readiness &readiness)
+                    ServiceIds services, const Readiness &readiness)
 {
     tasks.removeAll(QString());
     if (tasks.isEmpty())
         step = {u"readiness"_s, step.title, {}};
     for (const ReadinessRow &row : readiness.rows) {
-        if (!subjects.contains(row.subject))
+        if (!row.isAbout(services))
             continue;
         if (row.advisedMaxConnections > 0)
             tasks.append(Text::tr("Sets max_connections to %1 on %2.")
@@ -66,7 +66,7 @@ void addServiceStep(QList<HandoverStep> &steps, HandoverStep step, QStringList t
 
 QList<HandoverStep> stepsForServices(const ClusterPlan &plan, const RemainingWork &work)
 {
-    using enum ReadinessRow::Subject;
+    using enum ServiceId;
     QList<HandoverStep> steps;
     if (work.areDatabasesDone)
         steps.append({{},
@@ -350,7 +350,7 @@ void limitToNewNodes(RemainingWork &work)
 RemainingWork workForChange(const ProductProfile &profile, const ClusterPlan &plan,
                             const ClusterChange &change, const Readiness &readiness)
 {
-    using enum ReadinessRow::Subject;
+    using enum ServiceId;
     RemainingWork work{.change = change, .readiness = readiness};
     for (QStringList group : firstStartOrder(plan)) {
         group.removeIf([&change](const QString &id) { return !change.newNodes.contains(id); });
@@ -369,9 +369,10 @@ RemainingWork workForChange(const ProductProfile &profile, const ClusterPlan &pl
         return work.change.changedNodes.contains(node.id) &&
                !(isOnlyDashboard(node) && (before == nullptr || isOnlyDashboard(*before)));
     });
-    work.areDatabasesDone =
-        readiness.isReady(Databases) &&
-        std::ranges::count(readiness.openRows(), Databases, &ReadinessRow::subject) == 0;
+    work.areDatabasesDone = readiness.isReady(Databases) &&
+                            std::ranges::none_of(readiness.openRows(), [](const ReadinessRow &row) {
+                                return row.isAbout(Databases);
+                            });
     work.needsPublishers = !plan.nodesWith(Role::Receiver).isEmpty();
     work.needsDatabases = !readiness.isReady(Databases) && !creationSqlFileNames(plan).isEmpty();
     const bool usesHadoop = plan.eventStore.kind == EventStoreKind::HBase;

@@ -20,8 +20,8 @@ QString observationSentence(const ReadinessRow &row)
     case Ready:
         if (row.isDriverUntested)
             return Text::tr("The password is right, and the databases exist.");
-        return row.subject == ReadinessRow::Subject::Jars ? Text::tr("No jar is missing.")
-                                                          : Text::tr("The connection test passed.");
+        return row.service == nullptr ? Text::tr("No jar is missing.")
+                                      : Text::tr("The connection test passed.");
     case ReadyWithWarnings:
         return Text::tr("The connection test passed with warnings.");
     case DatabasesNotChecked:
@@ -40,7 +40,7 @@ QString observationSentence(const ReadinessRow &row)
     case NotChecked:
         break;
     }
-    if (row.subject == ReadinessRow::Subject::Hosts)
+    if (row.isAbout(ServiceId::Hosts))
         return Text::tr("Java, disk space, names and ports were not checked.");
     return row.passwordNames.isEmpty()
                ? Text::tr("The connection was not tested.")
@@ -76,7 +76,7 @@ ReadinessRow::Action ReadinessRow::action() const
     case Observation::TestFailed:
         break;
     }
-    return subject == Subject::Hosts ? Action::CheckHosts : Action::Test;
+    return isAbout(ServiceId::Hosts) ? Action::CheckHosts : Action::Test;
 }
 
 QString ReadinessRow::stateKeyword() const
@@ -88,23 +88,9 @@ QString ReadinessRow::stateKeyword() const
 
 QString ReadinessRow::title() const
 {
-    switch (subject) {
-    case Subject::Databases:
+    if (isAbout(ServiceId::Databases))
         return Text::tr("Database server %1").arg(address);
-    case Subject::ZooKeeper:
-        return Text::tr("ZooKeeper");
-    case Subject::HBase:
-        return Text::tr("HBase");
-    case Subject::Hdfs:
-        return Text::tr("HDFS");
-    case Subject::Subversion:
-        return Text::tr("Subversion");
-    case Subject::Jars:
-        return Text::tr("Jars");
-    case Subject::Hosts:
-        break;
-    }
-    return Text::tr("Hosts");
+    return service == nullptr ? Text::tr("Jars") : service->title();
 }
 
 QString ReadinessRow::description() const
@@ -140,12 +126,11 @@ QStringList Readiness::describeFailedTests() const
     return failures;
 }
 
-bool Readiness::isReady(ReadinessRow::Subject subject) const
+bool Readiness::isReady(ServiceId id) const
 {
-    return std::ranges::count(rows, subject, &ReadinessRow::subject) > 0 &&
-           std::ranges::all_of(rows, [subject](const ReadinessRow &row) {
-               return row.subject != subject || row.isReady();
-           });
+    QList<ReadinessRow> ownRows = rows;
+    ownRows.removeIf([id](const ReadinessRow &row) { return !row.isAbout(id); });
+    return !ownRows.isEmpty() && std::ranges::all_of(ownRows, &ReadinessRow::isReady);
 }
 
 QStringList Readiness::missingJarNames() const

@@ -5,6 +5,7 @@
 /// services/ creates it. The command line, the runbook and START-HERE.txt show it.
 
 #include "setup/drawing/topologystate.h"
+#include "setup/prerequisites/service.h"
 
 #include <QDateTime>
 #include <QStringList>
@@ -14,7 +15,6 @@ namespace das {
 /// Describes what is known about one thing that the nodes need, such as a database server. A row
 /// holds no sentences, so that it can be worded in any language.
 struct ReadinessRow {
-    enum class Subject : quint8 { Databases, ZooKeeper, HBase, Hdfs, Subversion, Jars, Hosts };
     enum class Observation : quint8 {
         Ready,
         ReadyWithWarnings,
@@ -38,24 +38,25 @@ struct ReadinessRow {
         CheckHosts,
     };
 
-    Subject subject = Subject::Hosts;
+    const Service *service = nullptr; ///< Null for the row about the nodes' jars.
     Observation observation = Observation::NotChecked;
-    QString address = {}; ///< The host and port of a database server. Other subjects have none.
+    QString address = {}; ///< The host and port of a database server. Other services have none.
     QStringList names = {};
-    QStringList passwordNames = {}; ///< The passwords with which the nodes sign in to the subject.
+    QStringList passwordNames = {}; ///< The passwords with which the nodes sign in to the service.
     QDateTime testedAt = {};        ///< Invalid if the row does not rest on a connection test.
     /// The value of max_connections that the test recommends, or 0 if the server allows enough.
     int advisedMaxConnections = 0;
     /// True if the test of a database server has passed without running the nodes' present driver.
     bool isDriverUntested = false;
 
+    bool isAbout(ServiceIds ids) const { return service != nullptr && ids.testFlag(service->id); }
     /// Returns true if the test has passed, even if a warning or an untested driver leaves a doubt.
     bool isReady() const { return observation <= Observation::ReadyWithWarnings; }
     State state() const;
     Action action() const;
     /// Returns "ok", "warning", "failing" or "not checked". The keyword is not translated.
     QString stateKeyword() const;
-    /// Returns the translated name of the subject, such as "Database server 192.0.2.53:3306".
+    /// Returns the translated name of the service, such as "Database server 192.0.2.53:3306".
     QString title() const;
     /// Returns the observation as a translated sentence, followed by the time of its test.
     QString description() const;
@@ -69,8 +70,8 @@ struct Readiness {
     QList<ReadinessRow> openRows() const;
     /// Returns translated sentences for each service whose connection test has failed.
     QStringList describeFailedTests() const;
-    /// Returns true if there are rows for `subject`, and all of them are ok.
-    bool isReady(ReadinessRow::Subject subject) const;
+    /// Returns true if there are rows for the service `id`, and all of them are ok.
+    bool isReady(ServiceId id) const;
     QStringList missingJarNames() const;
     /// Returns true if a database driver is among the missing jars. No server starts without it.
     bool lacksDriver() const;

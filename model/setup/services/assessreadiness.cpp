@@ -6,6 +6,8 @@
 #include "setup/prerequisites/databasesql.h"
 #include "setup/services/databases/databasecheck.h"
 #include "setup/services/hostaddress.h"
+#include "setup/services/probecatalog.h"
+#include "setup/services/probescope.h"
 #include "setup/services/probestate.h"
 
 namespace das {
@@ -13,7 +15,6 @@ namespace das {
 namespace {
 
 using Observation = ReadinessRow::Observation;
-using Subject = ReadinessRow::Subject;
 
 const ProbeReport *reportOfCheck(const QList<ProbeReport> &reports, CheckId check)
 {
@@ -37,7 +38,8 @@ Observation observationOfReports(const QList<ProbeReport> &reports)
 /// Returns the row of the only database server of `plan`. `reports` are those of all its hosts.
 ReadinessRow databaseServerRow(const ClusterPlan &plan, const QList<ProbeReport> &reports)
 {
-    ReadinessRow row{.subject = Subject::Databases, .observation = observationOfReports(reports)};
+    ReadinessRow row{.service = &serviceWithId(ServiceId::Databases),
+                     .observation = observationOfReports(reports)};
     bool wereDatabasesChecked = false;
     for (const ProbeReport &report : reports) {
         if (report.check == CheckId::Databases && report.status != State::NotChecked &&
@@ -105,11 +107,11 @@ QList<ReadinessRow> databaseRows(const ClusterPlan &plan, const PackInspectionRe
     return rows;
 }
 
-ReadinessRow serviceRow(Subject subject, const TestResult &result)
+ReadinessRow serviceRow(const Service &service, const ClusterPlan &plan, const TestResult &result)
 {
-    ReadinessRow row{.subject = subject, .observation = observationOfReports(result.reports)};
-    if (subject == Subject::Subversion)
-        row.passwordNames = {kSvnPasswordName};
+    ReadinessRow row{.service = &service,
+                     .observation = observationOfReports(result.reports),
+                     .passwordNames = requiredPasswordNames(service.id, plan)};
     if (row.observation != Observation::NotChecked)
         row.testedAt = result.time;
     return row;
@@ -133,15 +135,13 @@ Readiness assessReadiness(const ProbeInput &input, const PackInspectionResults &
                           const TestResults &results)
 {
     const ClusterPlan &plan = input.plan;
-    Readiness readiness{databaseRows(plan, packs, results[kDatabaseProbeName])};
-    if (plan.eventStore.kind == EventStoreKind::HBase) {
-        readiness.rows += {serviceRow(Subject::ZooKeeper, results[kZooKeeperProbeName]),
-                           serviceRow(Subject::HBase, results[kHBaseProbeName])};
-        if (input.profile != nullptr && input.profile->traits.hasAnalyticsFileSystem)
-            readiness.rows.append(serviceRow(Subject::Hdfs, results[kHdfsProbeName]));
+    Readiness readiness{databaseRows(plan, packs, results[ServiceId::Databases])};
+    for (const Service &service : allServices()) {
+        const bool hasOwnRows =
+            service.id == ServiceId::Databases || service.id == ServiceId::Hosts;
+        if (!hasOwnRows && service.isNeeded(input))
+            readiness.rows.append(serviceRow(service, plan, results[service.id]));
     }
-    if (plan.deploymentSync.kind == DeploymentSyncKind::Svn)
-        readiness.rows.append(serviceRow(Subject::Subversion, results[kSvnProbeName]));
 
     QStringList jars;
     for (const JarDownloadInfo &jar : missingJars(plan, packs))
@@ -150,13 +150,12 @@ Readiness assessReadiness(const ProbeInput &input, const PackInspectionResults &
     // The jars of a node that was imported over SSH are seen only by a deployment.
     if (!jars.isEmpty() || std::ranges::none_of(plan.nodes, &NodePlan::wasImportedFromElsewhere))
         readiness.rows.append(
-            {.subject = Subject::Jars,
-             .observation = jars.isEmpty() ? Observation::Ready : Observation::JarsMissing,
+            {.observation = jars.isEmpty() ? Observation::Ready : Observation::JarsMissing,
              .names = jars});
-    readiness.rows.append({.subject = Subject::Hosts});
+    readiness.rows.append({.service = &serviceWithId(ServiceId::Hosts)});
 
-    for (const auto &[probe, result] : results.asKeyValueRange()) {
-        if (probe != kHostsProbeName) // That test describes only this computer.
+    for (const auto &[id, result] : results.asKeyValueRange()) {
+        if (id != ServiceId::Hosts) // That test describes only this computer.
             readiness.drawing = applyProbeReports(readiness.drawing, plan, result.reports);
     }
     return readiness;

@@ -78,7 +78,7 @@ QList<ProbeReport> testDatabasesUpTo(CheckId check, ProbeInput input,
         if (report.check == check || (check == CheckId::SignIn && isRefusalOfPlainText(report)))
             reports.append(report);
     };
-    for (const ProbeTask &task : probeTasks(input, {kDatabaseProbeName})) {
+    for (const ProbeTask &task : probeTasks(input, ServiceId::Databases)) {
         if (!task.checks.contains(check))
             continue;
         const qsizetype countBefore = reports.size();

@@ -3,6 +3,7 @@
 #include "base/plan/hostnames.h"
 #include "base/support/text.h"
 #include "setup/services/logging.h"
+#include "setup/services/probecatalog.h"
 
 #include <QLocale>
 
@@ -70,10 +71,11 @@ void ProbeRun::report(CheckId check, const CheckResult &result)
     if (!m_onReport)
         return;
     qCInfo(lcServices).noquote() << u"test %1 %2, %3: %4: %5 (%6 ms)"_s.arg(
-        m_task.probe, m_task.target, checkName(check), probeStatusName(result.status),
-        result.summary, QString::number(duration.count()));
-    m_onReport({m_task.probe, check, checkTitle(check), m_task.target, m_task.where, result.status,
-                result.summary, result.hint, result.details, result.facts, duration});
+        serviceWithId(m_task.service).name, m_task.target, checkName(check),
+        probeStatusName(result.status), result.summary, QString::number(duration.count()));
+    m_onReport({m_task.service, check, checkTitle(check), m_task.target, m_task.where,
+                result.status, result.summary, result.hint, result.details, result.facts,
+                duration});
 }
 
 void ProbeRun::report(CheckId check, State status, const QString &summary, const QString &hint,

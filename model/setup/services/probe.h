@@ -3,12 +3,13 @@
 /// \file
 /// Declares the building blocks of the connection tests, which the code calls probes.
 ///
-/// A Probe turns a plan into one ProbeTask per server or host name. A task performs several checks
-/// and reports each result through a ProbeRun. `das-setup test` and the wizard's connection tests
-/// run the tasks with ProbeRunner.
+/// A Service turns a plan into one ProbeTask per server or host name. A task performs several
+/// checks and reports each result through a ProbeRun. `das-setup test` and the wizard's connection
+/// tests run the tasks with ProbeRunner.
 
 #include "base/plan/clusterplan.h"
 #include "base/plan/secrets.h"
+#include "base/plan/serviceid.h"
 #include "base/profile/productprofile.h"
 #include "base/support/progresscallbacks.h"
 #include "base/support/result.h"
@@ -31,18 +32,9 @@ namespace das {
 /// "skipped".
 QString probeStatusName(State status);
 
-/// The names of the connection tests, as `das-setup test --only` accepts them.
-inline constexpr QLatin1StringView kDatabaseProbeName{"databases"};
-inline constexpr QLatin1StringView kZooKeeperProbeName{"zookeeper"};
-inline constexpr QLatin1StringView kHBaseProbeName{"hbase"};
-inline constexpr QLatin1StringView kHdfsProbeName{"hdfs"};
-inline constexpr QLatin1StringView kSvnProbeName{"svn"};
-inline constexpr QLatin1StringView kHostsProbeName{"hosts"};
-
 /// The result of one check of a connection test, ready for display. It never contains a password.
 struct ProbeReport {
-    /// The name of the connection test, such as "hbase".
-    QString probe;
+    ServiceId service = ServiceId::Databases;
     CheckId check = CheckId::Server;
     /// The translated title of the check, such as "Sign-in".
     QString title;
@@ -97,8 +89,7 @@ class ProbeRun;
 
 /// The connection test of one server or host name. Tasks are independent and run in parallel.
 struct ProbeTask {
-    /// The name of the connection test, such as "hbase".
-    QString probe;
+    ServiceId service = ServiceId::Databases;
     /// The server (host:port) or host name to test.
     QString target;
     /// The path of the plan setting that contains the tested address, such as "eventStore/hdfs".
@@ -138,18 +129,6 @@ struct ProbeInput {
     /// True if the caller needs only the sign-in and the databases. The test of a database with a
     /// native client then neither writes nor starts Java.
     bool isQuickTest = false;
-};
-
-/// One kind of connection test, such as the HBase test. To add a new kind, declare a factory
-/// function in probecatalog.h and add it to the list in probeCatalog().
-struct Probe {
-    /// The name that `das-setup test --only` accepts, such as "hbase".
-    QString name;
-    /// The translated title, such as "HBase".
-    QString title;
-    /// Returns one task per server or host name to test. Returns an empty list if the plan does not
-    /// use the service or gives no address for it.
-    QList<ProbeTask> (*tasks)(const ProbeInput &input) = nullptr;
 };
 
 /// Tracks the timeout and cancellation of one running connection test, and passes the test's

@@ -1,35 +1,40 @@
 #pragma once
 
 /// \file
-/// Lists all connection tests, and creates their tasks for `das-setup test` and the wizard.
+/// Lists all services, and creates the tasks of their connection tests for `das-setup test` and the
+/// wizard.
 
+#include "setup/prerequisites/service.h"
 #include "setup/services/probe.h"
+
+#include <span>
 
 namespace das {
 
-/// Returns the connection test that signs in to the plan's database servers and checks their
+/// Returns the tasks of the test that signs in to the plan's database servers and checks their
 /// databases, privileges and settings. The test changes nothing.
-Probe databaseProbe();
-/// Returns the connection test that opens a session with each ZooKeeper server and checks its role.
-Probe zooKeeperProbe();
-/// Returns the connection test for the HBase master and region servers that are registered in
+QList<ProbeTask> databaseTestTasks(const ProbeInput &input);
+/// Returns the tasks of the test that opens a session with each ZooKeeper server and checks its
+/// role.
+QList<ProbeTask> zooKeeperTestTasks(const ProbeInput &input);
+/// Returns the tasks of the test for the HBase master and region servers that are registered in
 /// ZooKeeper.
-Probe hbaseProbe();
-/// Returns the connection test for the HDFS NameNode. The test matters only for DAS 3.0.0, the one
-/// version that stores its index data in HDFS (facts: event store, hdfs).
-Probe hdfsProbe();
-/// Returns the connection test that checks read and commit access to the plan's Subversion
+QList<ProbeTask> hbaseTestTasks(const ProbeInput &input);
+/// Returns the tasks of the test for the HDFS NameNode. The test matters only for DAS 3.0.0, the
+/// one version that stores its index data in HDFS (facts: event store, hdfs).
+QList<ProbeTask> hdfsTestTasks(const ProbeInput &input);
+/// Returns the tasks of the test that checks read and commit access to the plan's Subversion
 /// repository.
-Probe svnProbe();
-/// Returns the test that checks whether the ports of nodes on this computer are free.
-Probe hostsProbe();
+QList<ProbeTask> svnTestTasks(const ProbeInput &input);
+/// Returns the tasks of the test that checks whether the ports of nodes on this computer are free.
+QList<ProbeTask> hostsTestTasks(const ProbeInput &input);
 
-/// Returns all connection tests, in the order in which their reports are shown.
-const QList<Probe> &probeCatalog();
+/// Returns all services, in the order in which their reports are shown.
+std::span<const Service> allServices();
+const Service &serviceWithId(ServiceId id);
 
-/// Returns the tasks of the connection tests named in `selectedProbeNames`, or of all tests if
-/// `selectedProbeNames` is empty. Selecting the HBase test also selects the ZooKeeper test, because
-/// only the ZooKeeper test reports ZooKeeper failures.
-QList<ProbeTask> probeTasks(const ProbeInput &input, const QStringList &selectedProbeNames = {});
+/// Returns the tasks of the connection tests of `services`. Selecting HBase also selects ZooKeeper,
+/// because only the ZooKeeper test reports ZooKeeper failures.
+QList<ProbeTask> probeTasks(const ProbeInput &input, ServiceIds services = kAllServices);
 
 } // namespace das

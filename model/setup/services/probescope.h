@@ -19,13 +19,15 @@ struct ProbeScope {
     bool operator==(const ProbeScope &) const = default;
 };
 
-/// Returns the plan settings and passwords on which the connection test named `probe` depends.
-/// Returns all of them for an unknown name.
-ProbeScope probeScope(const QString &probe, const ProbeInput &input);
+/// Returns the plan settings and passwords on which the connection test of `id` depends.
+ProbeScope probeScope(ServiceId id, const ProbeInput &input);
+
+/// Returns the names of the passwords that the connection tests of `services` need.
+QStringList requiredPasswordNames(ServiceIds services, const ClusterPlan &plan);
 
 /// Returns the name of the first password that the given connection test needs but that has not
 /// been provided. Returns an empty string if no password is missing.
-QString firstMissingPasswordName(const QString &probe, const ProbeInput &input);
+QString firstMissingPasswordName(ServiceId id, const ProbeInput &input);
 
 /// A password that a connection test sends, and its destination.
 struct PlannedSignIn {
@@ -40,8 +42,8 @@ struct PlannedSignIn {
     bool operator==(const PlannedSignIn &) const = default;
 };
 
-/// Returns the distinct sign-ins of the connection test named `probe`. The list is empty for a test
+/// Returns the distinct sign-ins of the connection test of `id`. The list is empty for a test
 /// that needs no password.
-QList<PlannedSignIn> plannedSignIns(const QString &probe, const ProbeInput &input);
+QList<PlannedSignIn> plannedSignIns(ServiceId id, const ProbeInput &input);
 
 } // namespace das

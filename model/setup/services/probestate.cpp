@@ -1,5 +1,7 @@
 #include "setup/services/probestate.h"
 
+#include "setup/services/probecatalog.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -26,7 +28,7 @@ QString hostWithoutPort(const QString &target)
 
 /// One server or host name that a connection test has checked, with the reports of all its checks.
 struct ProbeReportsOfTarget {
-    QString probe;              ///< The name of the connection test, such as "zookeeper".
+    ServiceId service;
     QString target;             ///< The host name, with the port if the target is a server.
     QList<ProbeReport> reports; ///< The result of each check. The list is never empty.
 };
@@ -37,12 +39,12 @@ QList<ProbeReportsOfTarget> groupByTarget(const QList<ProbeReport> &reports)
     for (const ProbeReport &report : reports) {
         const auto existingGroup =
             std::ranges::find_if(targets, [&report](const ProbeReportsOfTarget &candidate) {
-                return candidate.probe == report.probe && candidate.target == report.target;
+                return candidate.service == report.service && candidate.target == report.target;
             });
         if (existingGroup != targets.end())
             existingGroup->reports.append(report);
         else
-            targets.append({report.probe, report.target, {report}});
+            targets.append({report.service, report.target, {report}});
     }
     return targets;
 }
@@ -74,7 +76,7 @@ QString findServerVersion(const QList<ProbeReport> &reports)
 void showReportOnDiagramElement(DiagramElementState &element, const ProbeReport &worstTargetReport)
 {
     const State mark = worstTargetReport.status;
-    if (worstTargetReport.probe == kHostsProbeName && mark <= State::Passed)
+    if (worstTargetReport.service == ServiceId::Hosts && mark <= State::Passed)
         return;
     if (mark > element.mark && mark >= State::Warning)
         element.issue = worstTargetReport.summary;
@@ -107,12 +109,10 @@ void showZooKeeperResultsInDiagram(TopologyState &state,
 QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan,
                          const QStringList &nodeIds)
 {
-    if (report.probe == kZooKeeperProbeName)
+    if (report.service == ServiceId::ZooKeeper)
         return zooKeeperServerKey(hostWithoutPort(report.target));
-    if (report.probe == kHBaseProbeName)
-        return kHBaseCardId;
-    if (report.probe == kHdfsProbeName)
-        return kHdfsCardId;
+    if (kHadoopServices.testFlag(report.service))
+        return serviceWithId(report.service).cardId;
     if (report.where.startsWith("nodes/"_L1))
         return nodeIds.value(report.where.section(u'/', 1, 1).toInt());
     return boxIdForPlanKey(report.where, plan);
@@ -156,7 +156,7 @@ TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
         showReportOnDiagramElement(element, shownReport);
         // Skip the test named "hosts". It only looks for free ports on this computer, so it cannot
         // tell whether a server is reachable or which version it has.
-        if (target.probe == kHostsProbeName)
+        if (target.service == ServiceId::Hosts)
             continue;
         element.reachable = element.reachable && !isUnreachable(target.reports);
         if (element.version.isEmpty())
@@ -165,7 +165,7 @@ TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
             if (element.product.isEmpty())
                 element.product = report.facts.product;
         }
-        if (target.probe == kZooKeeperProbeName)
+        if (target.service == ServiceId::ZooKeeper)
             zooKeeperServers.append(target);
     }
     showZooKeeperResultsInDiagram(state, zooKeeperServers);

@@ -35,10 +35,11 @@ QByteArray serializedPairs(const QMap<QString, QString> &values)
 }
 
 /// Returns the file for a test with these settings. Its name does not depend on any password.
-QString testResultPath(const QString &probe, const ProbeScope &scope)
+QString testResultPath(ServiceId id, const ProbeScope &scope)
 {
     return testResultFolder().filePath(
-        probe + u'-' + sha256HexDigest(planToJson(scope.plan) + serializedPairs(scope.addresses)));
+        serviceWithId(id).name + u'-' +
+        sha256HexDigest(planToJson(scope.plan) + serializedPairs(scope.addresses)));
 }
 
 QString testedPasswordsHash(const ProbeScope &scope, const QString &salt)
@@ -68,47 +69,46 @@ void rememberTestResults(const ProbeInput &input, const QList<ProbeReport> &repo
         if (isTestResultExpired(file))
             QFile::remove(file.filePath());
     }
-    QMap<QString, QJsonArray> reportsByProbe;
+    QMap<ServiceId, QJsonArray> reportsByService;
     for (const ProbeReport &report : reports)
-        reportsByProbe[report.probe].append(
+        reportsByService[report.service].append(
             QJsonObject{{u"check"_s, checkName(report.check)},
                         {u"target"_s, report.target},
                         {u"where"_s, report.where},
                         {u"status"_s, int(kStoredCheckStates.indexOf(report.status))},
                         {u"facts"_s, probeFactsToJson(report.facts)}});
-    for (const auto &[probe, reportsOfProbe] : reportsByProbe.asKeyValueRange()) {
-        const ProbeScope scope = probeScope(probe, input);
+    for (const auto &[id, reportsOfService] : reportsByService.asKeyValueRange()) {
+        const ProbeScope scope = probeScope(id, input);
         const QString salt = QUuid::createUuid().toString(QUuid::Id128);
         const QJsonObject result{{u"salt"_s, salt},
                                  {u"passwords"_s, testedPasswordsHash(scope, salt)},
-                                 {u"reports"_s, reportsOfProbe}};
+                                 {u"reports"_s, reportsOfService}};
         // An older result must not outlive a test whose own result cannot be saved.
-        if (!writeFile(testResultPath(probe, scope), QJsonDocument(result).toJson(),
-                       kPrivateFileMode))
-            forgetTestResult(probe, input);
+        if (!writeFile(testResultPath(id, scope), QJsonDocument(result).toJson(), kPrivateFileMode))
+            forgetTestResult(id, input);
     }
 }
 
 TestResults rememberedTestResults(const ProbeInput &input)
 {
     TestResults results;
-    for (const Probe &probe : probeCatalog()) {
-        const ProbeScope scope = probeScope(probe.name, input);
-        const QFileInfo file(testResultPath(probe.name, scope));
+    for (const Service &service : allServices()) {
+        const ProbeScope scope = probeScope(service.id, input);
+        const QFileInfo file(testResultPath(service.id, scope));
         if (!file.exists() || isTestResultExpired(file))
             continue;
         const QJsonDocument saved =
             QJsonDocument::fromJson(readRegularFile(file.filePath()).value_or(QByteArray()));
         if (saved[u"passwords"_s] != testedPasswordsHash(scope, saved[u"salt"_s].toString()))
             continue;
-        TestResult &result = results[probe.name];
+        TestResult &result = results[service.id];
         result.time = file.lastModified();
         for (const QJsonValue value : saved[u"reports"_s].toArray()) {
             const std::optional<CheckId> check = checkWithName(value[u"check"_s].toString());
             if (!check)
                 continue;
             ProbeReport &report = result.reports.emplaceBack();
-            report.probe = probe.name;
+            report.service = service.id;
             report.check = *check;
             report.target = value[u"target"_s].toString();
             report.where = value[u"where"_s].toString();
@@ -120,9 +120,9 @@ TestResults rememberedTestResults(const ProbeInput &input)
     return results;
 }
 
-void forgetTestResult(const QString &probe, const ProbeInput &input)
+void forgetTestResult(ServiceId id, const ProbeInput &input)
 {
-    QFile::remove(testResultPath(probe, probeScope(probe, input)));
+    QFile::remove(testResultPath(id, probeScope(id, input)));
 }
 
 } // namespace das

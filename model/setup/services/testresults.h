@@ -10,13 +10,13 @@
 
 namespace das {
 
-/// The reports of one kind of connection test, such as "hbase", and the time when it ended.
+/// The reports of one service's connection test, and the time when it ended.
 struct TestResult {
     QList<ProbeReport> reports;
     QDateTime time;
 };
-/// The results that hold for the current settings and passwords, by the name of the test.
-using TestResults = QMap<QString, TestResult>;
+/// The results that hold for the current settings and passwords.
+using TestResults = QMap<ServiceId, TestResult>;
 
 /// Saves `reports` in the user's data folder, in private files. A file contains neither the texts
 /// of the reports nor a password, only a salted PBKDF2 hash to recognize the tested passwords.
@@ -27,7 +27,7 @@ void rememberTestResults(const ProbeInput &input, const QList<ProbeReport> &repo
 /// settings and passwords as those of `input`.
 TestResults rememberedTestResults(const ProbeInput &input);
 
-/// Deletes the saved result of the test `probe`, after a change of the server that it describes.
-void forgetTestResult(const QString &probe, const ProbeInput &input);
+/// Deletes the saved result of the test of `id`, after a change of the server that it describes.
+void forgetTestResult(ServiceId id, const ProbeInput &input);
 
 } // namespace das

@@ -15,25 +15,25 @@ namespace {
 /// when a commit begins.
 QStringList refusalsOfSubversion(const ProbeInput &input, const CancelCheck &isCancelled)
 {
-    const Probe probe = svnProbe();
+    const Service &service = serviceWithId(ServiceId::Subversion);
     QStringList refusals;
     const auto keepRefusal = [&](const ProbeReport &report) {
         if (report.status == State::Error &&
             QList{CheckId::SignIn, CheckId::Reading, CheckId::Committing}.contains(report.check))
-            refusals.append(Text::tr("%1: %2").arg(probe.title, report.summary));
+            refusals.append(Text::tr("%1: %2").arg(service.title(), report.summary));
     };
-    for (const ProbeTask &task : probe.tasks(input)) {
+    for (const ProbeTask &task : service.tasks(input)) {
         ProbeRun run(task, kDefaultProbeTimeout, keepRefusal, isCancelled);
         task.run(run);
     }
     return refusals;
 }
 
-bool hasTestOfEachServer(const Readiness &readiness, ReadinessRow::Subject subject)
+bool hasTestOfEachServer(const Readiness &readiness, ServiceId id)
 {
     return !readiness.rows.isEmpty() &&
-           std::ranges::all_of(readiness.rows, [subject](const ReadinessRow &row) {
-               return row.subject != subject || row.testedAt.isValid();
+           std::ranges::all_of(readiness.rows, [id](const ReadinessRow &row) {
+               return !row.isAbout(id) || row.testedAt.isValid();
            });
 }
 
@@ -42,7 +42,7 @@ bool hasTestOfEachServer(const Readiness &readiness, ReadinessRow::Subject subje
 QStringList tryUntestedPasswords(const QStringList &names, const ProbeInput &input,
                                  const Readiness &readiness, const CancelCheck &isCancelled)
 {
-    using enum ReadinessRow::Subject;
+    using enum ServiceId;
     QStringList refusals;
     if (names.contains(kDatabasePasswordName) && !hasTestOfEachServer(readiness, Databases))
         refusals += refusedDatabaseSignIns(input, isCancelled);

@@ -76,12 +76,12 @@ private slots:
         QCOMPARE(driver.step(), u"review"_s);
 
         QCOMPARE(user.plan().nodes.size(), 7);
-        const QStringList probeNames{u"databases"_s, u"svn"_s};
+        const ServiceIds services = ServiceId::Databases | ServiceId::Subversion;
         QTRY_COMPARE_WITH_TIMEOUT(user.connectionTests().counts().runningCount, 0,
                                   kSandboxTimeoutMs);
-        QCOMPARE(user.connectionTests().counts(probeNames).targetCount, 2);
-        QCOMPARE(user.connectionTests().counts(probeNames).untestedOrFailedCount, 0);
-        QCOMPARE(user.connectionTests().counts(probeNames).passedWithWarningsCount, 0);
+        QCOMPARE(user.connectionTests().counts(services).targetCount, 2);
+        QCOMPARE(user.connectionTests().counts(services).untestedOrFailedCount, 0);
+        QCOMPARE(user.connectionTests().counts(services).passedWithWarningsCount, 0);
         QCOMPARE(errorAndWarningCountText(countIssues(driver.session().allIssues())), QString());
         QTRY_VERIFY_WITH_TIMEOUT(driver.isNextEnabled(), kSandboxTimeoutMs);
         driver.showTab(ReviewTab::Files);

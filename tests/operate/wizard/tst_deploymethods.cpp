@@ -21,7 +21,7 @@ void refuseSubversionPassword(WizardDriver &driver)
     ConnectionTests &tests = driver.session().connectionTests();
     tests.setTaskFactory([](const ProbeInput &) {
         return QList{
-            test::fakeConnectionTest(u"svn"_s, u"svn"_s, u"deploymentSync/url"_s,
+            test::fakeConnectionTest(ServiceId::Subversion, u"svn"_s, u"deploymentSync/url"_s,
                                      {{CheckId::SignIn, State::Error, u"Access denied"_s}})};
     });
     tests.start();

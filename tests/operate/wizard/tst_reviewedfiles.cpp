@@ -150,7 +150,7 @@ public:
     void setDatabaseSignInResult(State status)
     {
         driver.session().connectionTests().setTaskFactory([status](const ProbeInput &) {
-            return QList{test::fakeConnectionTest(kDatabaseProbeName, u"192.0.2.53:3306"_s,
+            return QList{test::fakeConnectionTest(ServiceId::Databases, u"192.0.2.53:3306"_s,
                                                   u"connections/main/host"_s,
                                                   {{CheckId::SignIn, status, u"Access denied"_s}})};
         });

@@ -37,16 +37,16 @@ QList<ProbeTask> passingConnectionTests(const ProbeInput & /*input*/)
 {
     constexpr auto Passed = State::Passed;
     return {test::fakeConnectionTest(
-                u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
+                ServiceId::Databases, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
                 {{CheckId::SignIn, Passed, u"das"_s}, {CheckId::Databases, Passed, {}}}),
-            test::fakeConnectionTest(u"zookeeper"_s, u"hbase1.example.com:2181"_s,
+            test::fakeConnectionTest(ServiceId::ZooKeeper, u"hbase1.example.com:2181"_s,
                                      u"eventStore/zookeeperQuorum"_s,
                                      {{CheckId::Server, Passed, {}}}),
-            test::fakeConnectionTest(u"hbase"_s, u"hbase1.example.com:60000"_s,
+            test::fakeConnectionTest(ServiceId::HBase, u"hbase1.example.com:60000"_s,
                                      u"eventStore/hbaseMaster"_s, {{CheckId::Server, Passed, {}}}),
-            test::fakeConnectionTest(u"hdfs"_s, u"hbase1.example.com:9000"_s, u"eventStore/hdfs"_s,
-                                     {{CheckId::Server, Passed, {}}}),
-            test::fakeConnectionTest(u"svn"_s, u"http://svn.example.com/svn"_s,
+            test::fakeConnectionTest(ServiceId::Hdfs, u"hbase1.example.com:9000"_s,
+                                     u"eventStore/hdfs"_s, {{CheckId::Server, Passed, {}}}),
+            test::fakeConnectionTest(ServiceId::Subversion, u"http://svn.example.com/svn"_s,
                                      u"deploymentSync/url"_s, {{CheckId::SignIn, Passed, {}}})};
 }
 
@@ -56,7 +56,7 @@ auto connectionTestsWithHBase(State status, const test::ResultSemaphore &permits
     return [status, permits](const ProbeInput &input) {
         QList<ProbeTask> tasks = passingConnectionTests(input);
         tasks[2] =
-            test::fakeConnectionTest(tasks[2].probe, tasks[2].target, tasks[2].where,
+            test::fakeConnectionTest(tasks[2].service, tasks[2].target, tasks[2].where,
                                      {{CheckId::Server, status, u"It has no master"_s}}, permits);
         return tasks;
     };

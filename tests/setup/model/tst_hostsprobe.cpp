@@ -42,7 +42,7 @@ NodePlan makeNodeWithAddress(const QString &ip, const QString &hostName)
 
 QList<ProbeTask> probeTasksForPlan(const ClusterPlan &plan, const ProductProfile *product = nullptr)
 {
-    return hostsProbe().tasks({plan, product, {}});
+    return hostsTestTasks({plan, product, {}});
 }
 
 ProbeTask makePortProbeTask(const NodePlan &node)

@@ -15,7 +15,7 @@ namespace {
 
 ProbeTask makeProbeTask(int port)
 {
-    return {u"test"_s,
+    return {ServiceId::Databases,
             u"127.0.0.1:"_s + QString::number(port),
             {},
             {CheckId::Server, CheckId::SignIn},

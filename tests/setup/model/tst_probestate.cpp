@@ -2,6 +2,7 @@
 
 #include "base/plan/sampleplan.h"
 #include "setup/drawing/services.h"
+#include "setup/services/probecatalog.h"
 #include "setup/services/probescope.h"
 #include "support/testmain.h"
 
@@ -18,23 +19,23 @@ ClusterPlan sevenNodePlan()
     return samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
 }
 
-ProbeReport makeReport(const QString &probe, const QString &target, const QString &where,
-                       State status, const ProbeFacts &facts = {})
+ProbeReport makeReport(ServiceId probe, const QString &target, const QString &where, State status,
+                       const ProbeFacts &facts = {})
 {
     ProbeReport report;
-    report.probe = probe;
+    report.service = probe;
     report.target = target;
     report.where = where;
     report.status = status;
-    report.summary = probe + u' ' + probeStatusName(status);
+    report.summary = serviceWithId(probe).name + u' ' + probeStatusName(status);
     report.facts = facts;
     return report;
 }
 
 ProbeReport mySqlReport(State status, const ProbeFacts &facts = {})
 {
-    return makeReport(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s, status,
-                      facts);
+    return makeReport(ServiceId::Databases, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
+                      status, facts);
 }
 
 /// Returns one report per ZooKeeper quorum member, with the given statuses.
@@ -43,7 +44,7 @@ QList<ProbeReport> quorumReports(const QList<State> &statuses)
     const QStringList members = sevenNodePlan().eventStore.zookeeperQuorum;
     QList<ProbeReport> reports;
     for (qsizetype i = 0; i < statuses.size(); ++i)
-        reports.append(makeReport(u"zookeeper"_s, members[i] + u":2181"_s,
+        reports.append(makeReport(ServiceId::ZooKeeper, members[i] + u":2181"_s,
                                   u"eventStore/zookeeperQuorum"_s, statuses[i]));
     return reports;
 }
@@ -95,7 +96,8 @@ private slots:
         QTest::newRow("all checks skipped: not tested")
             << QList{mySqlReport(NotChecked)} << State::NotChecked << true;
         QTest::newRow("only the name resolves: not tested")
-            << QList{makeReport(u"hosts"_s, u"192.0.2.53"_s, u"connections/main/host"_s, Passed)}
+            << QList{makeReport(ServiceId::Hosts, u"192.0.2.53"_s, u"connections/main/host"_s,
+                                Passed)}
             << State::NotChecked << true;
     }
     void test_results_set_the_status_of_the_service_in_the_diagram()
@@ -109,10 +111,10 @@ private slots:
     void every_service_has_a_box_in_the_diagram()
     {
         const TopologyState state = topologyWithReports(
-            {makeReport(u"hbase"_s, u"m:60000"_s, u"eventStore/hbaseMaster"_s, Passed),
-             makeReport(u"hdfs"_s, u"m:9000"_s, u"eventStore/hdfs"_s, Warning),
-             makeReport(u"svn"_s, u"http://svn"_s, u"deploymentSync/url"_s, Error),
-             makeReport(u"hosts"_s, u"receiver2"_s, u"nodes/1/ip"_s, Warning)});
+            {makeReport(ServiceId::HBase, u"m:60000"_s, u"eventStore/hbaseMaster"_s, Passed),
+             makeReport(ServiceId::Hdfs, u"m:9000"_s, u"eventStore/hdfs"_s, Warning),
+             makeReport(ServiceId::Subversion, u"http://svn"_s, u"deploymentSync/url"_s, Error),
+             makeReport(ServiceId::Hosts, u"receiver2"_s, u"nodes/1/ip"_s, Warning)});
         QVERIFY(state.element(kHBaseCardId).mark == State::Passed);
         QVERIFY(state.element(kHdfsCardId).mark == State::Warning);
         QVERIFY(state.element(kSubversionCardId).mark == State::Error);
@@ -176,49 +178,47 @@ private slots:
     void connection_test_scope_ignores_unrelated_plan_changes_data()
     {
         using Change = std::function<void(ClusterPlan &)>;
-        QTest::addColumn<QString>("probe");
+        QTest::addColumn<ServiceId>("probe");
         QTest::addColumn<Change>("change");
         QTest::addColumn<bool>("isInside");
-        const auto addRow = [](const char *name, const QString &probe, bool isInside,
+        const auto addRow = [](const char *name, ServiceId probe, bool isInside,
                                const Change &change) {
             QTest::newRow(name) << probe << change << isInside;
         };
-        addRow("mysql: user", u"databases"_s, true,
+        addRow("mysql: user", ServiceId::Databases, true,
                [](ClusterPlan &plan) { plan.connection().user = u"x"_s; });
-        addRow("mysql: one node less", u"databases"_s, true,
+        addRow("mysql: one node less", ServiceId::Databases, true,
                [](ClusterPlan &plan) { plan.nodes.takeLast(); });
-        addRow("mysql: address of a node", u"databases"_s, false,
+        addRow("mysql: address of a node", ServiceId::Databases, false,
                [](ClusterPlan &plan) { plan.nodes[0].ip = u"10.9.9.9"_s; });
-        addRow("mysql: product", u"databases"_s, true,
+        addRow("mysql: product", ServiceId::Databases, true,
                [](ClusterPlan &plan) { plan.product = u"x"_s; });
-        addRow("zookeeper: table of hosts", u"zookeeper"_s, true,
+        addRow("zookeeper: table of hosts", ServiceId::ZooKeeper, true,
                [](ClusterPlan &plan) { plan.hosts[0].address = u"10.9.9.9"_s; });
-        addRow("hbase: MySQL", u"hbase"_s, false,
+        addRow("hbase: MySQL", ServiceId::HBase, false,
                [](ClusterPlan &plan) { plan.connection().host = u"x"_s; });
-        addRow("hdfs: address", u"hdfs"_s, true,
+        addRow("hdfs: address", ServiceId::Hdfs, true,
                [](ClusterPlan &plan) { plan.eventStore.hdfs = u"hdfs://x:1"_s; });
-        addRow("svn: URL", u"svn"_s, true,
+        addRow("svn: URL", ServiceId::Subversion, true,
                [](ClusterPlan &plan) { plan.deploymentSync.url = u"x"_s; });
-        addRow("svn: committing node", u"svn"_s, false,
+        addRow("svn: committing node", ServiceId::Subversion, false,
                [](ClusterPlan &plan) { plan.deploymentSync.autoCommitNodeId = u"indexer1"_s; });
-        addRow("hosts: address of a node", u"hosts"_s, true,
+        addRow("hosts: address of a node", ServiceId::Hosts, true,
                [](ClusterPlan &plan) { plan.nodes[0].ip = u"10.9.9.9"_s; });
-        addRow("hosts: folder of a node, where its server may run", u"hosts"_s, true,
+        addRow("hosts: folder of a node, where its server may run", ServiceId::Hosts, true,
                [](ClusterPlan &plan) { plan.nodes[0].home = u"/x"_s; });
-        addRow("hosts: database of a node", u"hosts"_s, false,
+        addRow("hosts: database of a node", ServiceId::Hosts, false,
                [](ClusterPlan &plan) { plan.nodes[0].database = u"x"_s; });
-        addRow("hosts: heap size of a node", u"hosts"_s, false,
+        addRow("hosts: heap size of a node", ServiceId::Hosts, false,
                [](ClusterPlan &plan) { plan.nodes[0].heapSize = u"3g"_s; });
-        addRow("hosts: Spark's link", u"hosts"_s, false,
+        addRow("hosts: Spark's link", ServiceId::Hosts, false,
                [](ClusterPlan &plan) { plan.spark.symbolicLink = u"/x"_s; });
-        addRow("hbase: days to keep events", u"hbase"_s, false,
+        addRow("hbase: days to keep events", ServiceId::HBase, false,
                [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 31; });
-        addRow("unknown: anything", u"other"_s, true,
-               [](ClusterPlan &plan) { plan.source = u"x"_s; });
     }
     void connection_test_scope_ignores_unrelated_plan_changes()
     {
-        QFETCH(const QString, probe);
+        QFETCH(const ServiceId, probe);
         QFETCH(const std::function<void(ClusterPlan &)>, change);
         ClusterPlan changed = sevenNodePlan();
         change(changed);
@@ -234,24 +234,27 @@ private slots:
         planWithHostName.connection().host = u"db.example.com"_s;
         ClusterPlan planWithNewAddress = planWithHostName;
         planWithNewAddress.hosts.last().address = u"10.1.1.2"_s;
-        QVERIFY(probeScope(u"databases"_s, {planWithHostName, nullptr, {}}) !=
-                probeScope(u"databases"_s, {planWithNewAddress, nullptr, {}}));
+        QVERIFY(probeScope(ServiceId::Databases, {planWithHostName, nullptr, {}}) !=
+                probeScope(ServiceId::Databases, {planWithNewAddress, nullptr, {}}));
     }
 
     void password_is_required_only_by_connection_tests_that_use_it()
     {
         ClusterPlan planWithoutSynchronizer = sevenNodePlan();
         planWithoutSynchronizer.deploymentSync.kind = DeploymentSyncKind::None;
-        QCOMPARE(firstMissingPasswordName(u"databases"_s, {sevenNodePlan(), nullptr, {}}),
+        QCOMPARE(firstMissingPasswordName(ServiceId::Databases, {sevenNodePlan(), nullptr, {}}),
                  u"mysql.password"_s);
-        QCOMPARE(firstMissingPasswordName(u"svn"_s, {sevenNodePlan(), nullptr, {}}),
+        QCOMPARE(firstMissingPasswordName(ServiceId::Subversion, {sevenNodePlan(), nullptr, {}}),
                  u"svn.password"_s);
-        QCOMPARE(firstMissingPasswordName(u"svn"_s, {planWithoutSynchronizer, nullptr, {}}),
+        QCOMPARE(
+            firstMissingPasswordName(ServiceId::Subversion, {planWithoutSynchronizer, nullptr, {}}),
+            QString());
+        QCOMPARE(firstMissingPasswordName(ServiceId::Hosts, {sevenNodePlan(), nullptr, {}}),
                  QString());
-        QCOMPARE(firstMissingPasswordName(u"hosts"_s, {sevenNodePlan(), nullptr, {}}), QString());
-        QCOMPARE(firstMissingPasswordName(
-                     u"databases"_s, {sevenNodePlan(), nullptr, {{kDatabasePasswordName, u"x"_s}}}),
-                 QString());
+        QCOMPARE(
+            firstMissingPasswordName(ServiceId::Databases,
+                                     {sevenNodePlan(), nullptr, {{kDatabasePasswordName, u"x"_s}}}),
+            QString());
     }
 };
 

@@ -22,7 +22,7 @@ using Observation = ReadinessRow::Observation;
 ProbeReport databaseReport(CheckId check, State status, const ProbeFacts &facts = {})
 {
     ProbeReport report;
-    report.probe = kDatabaseProbeName;
+    report.service = ServiceId::Databases;
     report.target = u"192.0.2.53:3306"_s;
     report.where = u"connections/main/host"_s;
     report.check = check;
@@ -55,8 +55,8 @@ class TestReadiness : public QObject {
 
     Readiness assess(const QList<ProbeReport> &reports) const
     {
-        return assessReadiness(m_input, {},
-                               {{kDatabaseProbeName, {reports, QDateTime::fromSecsSinceEpoch(0)}}});
+        return assessReadiness(
+            m_input, {}, {{ServiceId::Databases, {reports, QDateTime::fromSecsSinceEpoch(0)}}});
     }
 
 private slots:
@@ -129,7 +129,7 @@ private slots:
         for (const NodePlan &node : std::as_const(input.plan.nodes))
             packs.homes[node.home].driverPaths.append(u"lib/mysql-connector-j-8.0.33.jar"_s);
         const auto hasJars = [&input](const PackInspectionResults &known) {
-            return assessReadiness(input, known, {}).isReady(ReadinessRow::Subject::Jars);
+            return assessReadiness(input, known, {}).missingJarNames().isEmpty();
         };
         QVERIFY(hasJars(packs));
         QVERIFY(!hasJars(packsBehindBundles(input.plan, packs)));
@@ -177,7 +177,7 @@ private slots:
                                 .judgedDriverClass = m_input.plan.connection().driverClass,
                                 .wasDriverRun = status == State::Passed});
             const TestResult result{m_passedReports + QList{driver}, {}};
-            return assessReadiness(m_input, packs, {{kDatabaseProbeName, result}})
+            return assessReadiness(m_input, packs, {{ServiceId::Databases, result}})
                 .rows.constFirst();
         };
         const QString loaded = u"mysql-connector-java-5.1.34.jar"_s;
@@ -205,11 +205,11 @@ private slots:
     {
         for (const State status : {State::Passed, State::Warning}) {
             TestResults results;
-            for (const QString &probe : QStringList{kDatabaseProbeName, kSvnProbeName}) {
+            for (const ServiceId probe : {ServiceId::Databases, ServiceId::Subversion}) {
                 results[probe].reports = {databaseReport(CheckId::Server, status, {}),
                                           databaseReport(CheckId::SignIn, State::NotChecked, {})};
                 for (ProbeReport &report : results[probe].reports)
-                    report.probe = probe;
+                    report.service = probe;
             }
             const Readiness readiness = assessReadiness(m_input, {}, results);
             QCOMPARE(std::ranges::count_if(
@@ -235,7 +235,7 @@ private slots:
             packs.homes[node.home].driverPaths.append(u"lib/mysql-connector-j-8.0.33.jar"_s);
         }
         const auto hasJars = [&input](const PackInspectionResults &known) {
-            return assessReadiness(input, known, {}).isReady(ReadinessRow::Subject::Jars);
+            return assessReadiness(input, known, {}).missingJarNames().isEmpty();
         };
         QVERIFY(hasJars(packsBehindBundles(input.plan, packs)));
 
@@ -250,7 +250,7 @@ private slots:
     {
         Readiness readiness = assess(m_passedReports);
         readiness.distrustPasswords({kSvnPasswordName});
-        QVERIFY(readiness.isReady(ReadinessRow::Subject::Databases));
+        QVERIFY(readiness.isReady(ServiceId::Databases));
         readiness.distrustPasswords({kDatabasePasswordName});
         QCOMPARE(readiness.rows.first().state(), State::NotChecked);
     }
@@ -260,7 +260,7 @@ private slots:
         rememberTestResults(m_input, m_passedReports);
         const auto isReady = [](const ProbeInput &input) {
             return assessReadiness(input, {}, rememberedTestResults(input))
-                .isReady(ReadinessRow::Subject::Databases);
+                .isReady(ServiceId::Databases);
         };
         ProbeInput changed = m_input;
         changed.plan.cluster.domain = u"other"_s;
@@ -272,7 +272,7 @@ private slots:
         changed = m_input;
         changed.plan.connection().user = u"other"_s;
         QVERIFY(!isReady(changed));
-        forgetTestResult(kDatabaseProbeName, m_input);
+        forgetTestResult(ServiceId::Databases, m_input);
         QVERIFY(!isReady(m_input));
     }
 

@@ -2,6 +2,7 @@
 #include "base/plan/sampleplan.h"
 #include "base/profile/profilecatalog.h"
 #include "setup/output/bundle.h"
+#include "setup/services/probecatalog.h"
 #include "support/testmain.h"
 
 #include <QRegularExpression>
@@ -122,8 +123,7 @@ private slots:
 
     void all_new_nodes_share_their_steps_and_get_the_missing_jars()
     {
-        const ReadinessRow jars{.subject = ReadinessRow::Subject::Jars,
-                                .observation = ReadinessRow::Observation::JarsMissing,
+        const ReadinessRow jars{.observation = ReadinessRow::Observation::JarsMissing,
                                 .names = {u"mysql-connector-java-5.1.49.jar"_s}};
         const RemainingWork work =
             remainingWork(*profileById(m_plan.product), m_plan, {.readiness = {{jars}}});
@@ -149,11 +149,12 @@ private slots:
 
     void steps_that_are_done_are_left_out()
     {
-        using enum ReadinessRow::Subject;
+        using enum ServiceId;
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
         RunbookDetails details;
-        for (const ReadinessRow::Subject subject : {Databases, ZooKeeper, HBase, Subversion})
-            details.readiness.rows.append({subject, ReadinessRow::Observation::Ready});
+        for (const ServiceId subject : {Databases, ZooKeeper, HBase, Subversion})
+            details.readiness.rows.append(
+                {&serviceWithId(subject), ReadinessRow::Observation::Ready});
         QCOMPARE(stepsOf(htmlOf(plan, details)).first(2), QStringList({u"firewall"_s, u"start"_s}));
         QVERIFY(textOf(plan, details).contains("Nothing is left to do"_L1));
         details.readiness.rows[0].observation = ReadinessRow::Observation::NotChecked;
@@ -163,31 +164,33 @@ private slots:
 
     void warning_of_any_service_is_a_step_and_is_never_green()
     {
-        using enum ReadinessRow::Subject;
-        const QMap<ReadinessRow::Subject, QString> recipients{{Databases, u"Database"_s},
-                                                              {ZooKeeper, u"Hadoop"_s},
-                                                              {HBase, u"Hadoop"_s},
-                                                              {Hdfs, u"Hadoop"_s},
-                                                              {Subversion, u"Subversion"_s}};
+        using enum ServiceId;
+        const QMap<ServiceId, QString> recipients{{Databases, u"Database"_s},
+                                                  {ZooKeeper, u"Hadoop"_s},
+                                                  {HBase, u"Hadoop"_s},
+                                                  {Hdfs, u"Hadoop"_s},
+                                                  {Subversion, u"Subversion"_s}};
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
         RunbookDetails details;
-        for (const ReadinessRow::Subject subject : recipients.keys())
-            details.readiness.rows.append({subject, ReadinessRow::Observation::Ready, u"db:1"_s});
+        for (const ServiceId subject : recipients.keys())
+            details.readiness.rows.append(
+                {&serviceWithId(subject), ReadinessRow::Observation::Ready, u"db:1"_s});
         for (qsizetype i = 0; i < recipients.size(); ++i) {
             RunbookDetails warned = details;
             ReadinessRow &row = warned.readiness.rows[i];
             row.observation = ReadinessRow::Observation::ReadyWithWarnings;
-            row.advisedMaxConnections = row.subject == Databases ? 1750 : 0;
+            row.advisedMaxConnections = row.isAbout(Databases) ? 1750 : 0;
             const QString html = htmlOf(plan, warned);
-            QVERIFY(html.contains(u"#readiness\">%1 administrator"_s.arg(recipients[row.subject])));
+            QVERIFY(
+                html.contains(u"#readiness\">%1 administrator"_s.arg(recipients[row.service->id])));
             QCOMPARE(html.count("state warning"_L1), 1);
             const QStringList ready = capturedTexts(u"state ok.*?<b>([^<]*)"_s, html);
             QCOMPARE(ready.size(), 1);
             QCOMPARE(ready.first().count(u','), recipients.size() - 2);
             QVERIFY(!ready.first().contains(row.title()));
-            QCOMPARE(html.contains("<li class=\"done\""_L1), row.subject != Databases);
+            QCOMPARE(html.contains("<li class=\"done\""_L1), !row.isAbout(Databases));
             QCOMPARE(html.contains("Sets max_connections to 1750 on db:1"_L1),
-                     row.subject == Databases);
+                     row.isAbout(Databases));
         }
     }
 
@@ -239,8 +242,8 @@ private slots:
 
     void only_a_new_cluster_has_a_task_for_a_filled_repository()
     {
-        const Readiness readiness{
-            {{ReadinessRow::Subject::Subversion, ReadinessRow::Observation::ReadyWithWarnings}}};
+        const Readiness readiness{{{&serviceWithId(ServiceId::Subversion),
+                                    ReadinessRow::Observation::ReadyWithWarnings}}};
         const auto hasTask = [&readiness](const ClusterPlan &plan,
                                           const QList<ClusterChange> &changes) {
             const RemainingWork work = remainingWork(*profileById(plan.product), plan,

@@ -75,7 +75,7 @@ class TestAutomaticTests : public QObject {
     }
 
     /// Waits until the test `probe` has ended with the current values, and the page shows that.
-    void waitForTest(const QString &probe)
+    void waitForTest(ServiceId probe)
     {
         const auto hasEnded = [&] {
             const ConnectionTestCounts counts = tests().counts({probe});
@@ -86,7 +86,7 @@ class TestAutomaticTests : public QObject {
     }
 
     /// Opens Review, changes the plan there, and returns to `step`.
-    void visitReview(const QString &step, const QString &probe)
+    void visitReview(const QString &step, ServiceId probe)
     {
         QVERIFY(driver().wizard().goToStep(u"review"_s));
         waitForTest(probe);
@@ -120,7 +120,7 @@ private slots:
         plan.deploymentSync.user = u"das"_s;
         m_user = std::make_unique<test::SimulatedUser>(plan);
         tests().setTaskFactory([](const ProbeInput &input) {
-            return probeTasks(input, {kDatabaseProbeName, kSvnProbeName});
+            return probeTasks(input, {ServiceId::Databases, ServiceId::Subversion});
         });
     }
 
@@ -137,25 +137,25 @@ private slots:
 
         m_user->fill(u"mysqlPasswordEdit"_s, u"secret"_s);
         driver().waitForDetail(u"The user can sign in"_s);
-        waitForTest(kDatabaseProbeName);
+        waitForTest(ServiceId::Databases);
         const int countOfOneTest = databaseSignInCount();
         QVERIFY(countOfOneTest > 0);
 
         m_user->fill(u"mysqlHostEdit"_s, u"localhost"_s);
         driver().waitForDetail(u"The password was not sent"_s);
-        visitReview(u"databases"_s, kDatabaseProbeName);
+        visitReview(u"databases"_s, ServiceId::Databases);
         QCOMPARE(databaseSignInCount(), countOfOneTest);
-        QCOMPARE(tests().counts({kDatabaseProbeName}).untestedOrFailedCount, 1);
+        QCOMPARE(tests().counts(ServiceId::Databases).untestedOrFailedCount, 1);
         QCOMPARE(buttonText(), u"Sign &in"_s);
         m_user->click(u"testConnectionButton"_s);
         driver().waitForDetail(u"The user can sign in"_s);
-        waitForTest(kDatabaseProbeName);
+        waitForTest(ServiceId::Databases);
         QCOMPARE(databaseSignInCount(), 2 * countOfOneTest);
 
         // A choice changes no address, so its test signs in.
         m_user->click(u"advancedButton"_s);
         driver().click(u"innoDbCheck"_s);
-        waitForTest(kDatabaseProbeName);
+        waitForTest(ServiceId::Databases);
         QCOMPARE(databaseSignInCount(), 3 * countOfOneTest);
     }
 
@@ -184,22 +184,22 @@ private slots:
 
         m_user->click(u"advancedButton"_s);
         driver().click(u"innoDbCheck"_s);
-        waitForTest(kDatabaseProbeName);
+        waitForTest(ServiceId::Databases);
         driver().waitForDetail(u"Access denied"_s);
         for (const QString &host : {u"localhost"_s, u"127.0.0.1"_s}) {
             m_user->fill(u"mysqlHostEdit"_s, host);
-            waitForTest(kDatabaseProbeName);
+            waitForTest(ServiceId::Databases);
         }
         driver().session().update({}, [](ClusterPlan &plan) {
             plan.connection().driverJar = u"/jars/mysql-connector-java-5.1.48.jar"_s;
             plan.databases.users.name = u"people"_s;
         });
-        visitReview(u"databases"_s, kDatabaseProbeName);
+        visitReview(u"databases"_s, ServiceId::Databases);
         driver().waitForDetail(u"Access denied"_s);
         QCOMPARE(databaseSignInCount(), countOfOneTest);
 
         m_user->click(u"testConnectionButton"_s);
-        waitForTest(kDatabaseProbeName);
+        waitForTest(ServiceId::Databases);
         QCOMPARE(databaseSignInCount(), 2 * countOfOneTest);
         m_user->fill(u"mysqlPasswordEdit"_s, u"secret"_s);
         driver().waitForDetail(u"The user can sign in"_s);
@@ -212,11 +212,11 @@ private slots:
         QVERIFY(driver().wizard().goToStep(step));
         m_user->fill(u"svnUrlEdit"_s, m_repository->url(u"second"_s));
         driver().waitForDetail(u"responds. The password was not sent"_s);
-        visitReview(step, kSvnProbeName);
+        visitReview(step, ServiceId::Subversion);
         QCOMPARE(m_repository->passwordCount, 0);
         QCOMPARE(buttonText(), u"Sign &in"_s);
         m_user->click(u"testConnectionButton"_s);
-        waitForTest(kSvnProbeName);
+        waitForTest(ServiceId::Subversion);
         QCOMPARE(m_repository->passwordCount, 1);
     }
 
@@ -230,14 +230,14 @@ private slots:
 
         m_user->click(u"advancedButton"_s);
         driver().click(u"appendTenantIdCheck"_s);
-        waitForTest(kSvnProbeName);
+        waitForTest(ServiceId::Subversion);
         driver().waitForDetail(u"Access denied"_s);
         m_user->fill(u"svnUserEdit"_s, u"other"_s);
         driver().waitForDetail(u"The password was not sent"_s);
-        visitReview(step, kSvnProbeName);
+        visitReview(step, ServiceId::Subversion);
         QCOMPARE(m_repository->passwordCount, 1);
         m_user->click(u"testConnectionButton"_s);
-        waitForTest(kSvnProbeName);
+        waitForTest(ServiceId::Subversion);
         QCOMPARE(m_repository->passwordCount, 2);
     }
 };

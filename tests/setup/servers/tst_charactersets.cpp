@@ -62,13 +62,13 @@ class TestCharacterSets : public QObject {
 
     ProbeReport encodingReport() const
     {
-        return test::reportForCheck(test::runProbeTask(databaseProbe().tasks(m_input).first(), 60s),
+        return test::reportForCheck(test::runProbeTask(databaseTestTasks(m_input).first(), 60s),
                                     u"encoding"_s);
     }
 
     bool arePlacesMissing() const
     {
-        return test::reportForCheck(test::runProbeTask(databaseProbe().tasks(m_input).first(), 60s),
+        return test::reportForCheck(test::runProbeTask(databaseTestTasks(m_input).first(), 60s),
                                     u"databases"_s)
             .summary.contains("no tables of places"_L1);
     }

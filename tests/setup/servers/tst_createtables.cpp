@@ -75,7 +75,7 @@ class TestCreateTables : public QObject {
 
     static QList<ProbeReport> testDatabases(const ProbeInput &input)
     {
-        return test::runProbeTask(databaseProbe().tasks(input).first(), std::chrono::minutes(1));
+        return test::runProbeTask(databaseTestTasks(input).first(), std::chrono::minutes(1));
     }
 
     QString tableNamesIn(const QString &database)
@@ -397,7 +397,7 @@ private slots:
         const auto statusWithPassword = [&input](const QString &password) {
             input.secrets[kAdminPasswordName] = password;
             QMap<CheckId, State> statusByCheck;
-            const ProbeTask task = probeTasks(input, {kDatabaseProbeName}).first();
+            const ProbeTask task = probeTasks(input, ServiceId::Databases).first();
             ProbeRun run(task, std::chrono::minutes(1), [&](const ProbeReport &report) {
                 statusByCheck[report.check] = report.status;
             });

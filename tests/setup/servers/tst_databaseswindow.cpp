@@ -59,8 +59,8 @@ class TestDatabasesWindow : public QObject {
 
     bool hasTestPassedAndFoundTables()
     {
-        const QList<ProbeReport> reports = connectionTests().reports({kDatabaseProbeName});
-        return connectionTests().counts({kDatabaseProbeName}).untestedOrFailedCount == 0 &&
+        const QList<ProbeReport> reports = connectionTests().reports(ServiceId::Databases);
+        return connectionTests().counts(ServiceId::Databases).untestedOrFailedCount == 0 &&
                std::ranges::any_of(reports, [](const ProbeReport &report) {
                    return report.facts.databases &&
                           report.facts.databases->tableCounts.value(u"regdb"_s) == 2;
@@ -93,7 +93,7 @@ private slots:
             QVERIFY(m_server.execute({u"DROP DATABASE IF EXISTS "_s + database.name}));
         m_user = std::make_unique<test::SimulatedUser>(plan);
         connectionTests().setTaskFactory(
-            [](const ProbeInput &input) { return probeTasks(input, {kDatabaseProbeName}); });
+            [](const ProbeInput &input) { return probeTasks(input, ServiceId::Databases); });
         m_user->driver().session().setSecret(kDatabasePasswordName, u"secret"_s);
         m_user->driver().wizard().resize(1024, 700);
         m_user->driver().wizard().goToStep(u"databases"_s);

@@ -70,7 +70,7 @@ class TestDatabaseWrites : public QObject {
 
     QList<ProbeReport> runProbe() const
     {
-        return test::runProbeTask(databaseProbe().tasks(probeInput()).first(), 60s);
+        return test::runProbeTask(databaseTestTasks(probeInput()).first(), 60s);
     }
 
     void applyOfferedFix()

@@ -337,7 +337,8 @@ private slots:
         ProbeInput input;
         input.plan.eventStore.zookeeperQuorum = {u"127.0.0.1"_s};
         input.plan.eventStore.kind = EventStoreKind::Database;
-        QVERIFY(probeTasks(input, {u"hbase"_s, u"zookeeper"_s, u"hdfs"_s}).isEmpty());
+        QVERIFY(
+            probeTasks(input, {ServiceId::HBase, ServiceId::ZooKeeper, ServiceId::Hdfs}).isEmpty());
     }
 
 private:
@@ -370,7 +371,7 @@ private:
         store.zookeeperPort = port;
         store.znodeParent = m_parentZnode;
         store.hbaseMaster = masterAddress(m_fakeHBaseMaster.port());
-        return probeTasks(input, {u"hbase"_s}).last();
+        return probeTasks(input, ServiceId::HBase).last();
     }
 
     int m_zooKeeperPort = 0;

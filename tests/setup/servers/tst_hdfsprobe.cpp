@@ -30,7 +30,7 @@ QList<ProbeTask> hdfsTasksFor(const QString &hdfs, bool hasFileSystem = true)
     input.profile = &profile;
     input.plan.eventStore.kind = EventStoreKind::HBase;
     input.plan.eventStore.hdfs = hdfs;
-    return probeTasks(input, {u"hdfs"_s});
+    return probeTasks(input, ServiceId::Hdfs);
 }
 
 ProbeTask hdfsTaskForPort(int port)

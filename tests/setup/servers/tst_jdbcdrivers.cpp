@@ -283,7 +283,7 @@ private:
     ProbeInput server() const { return splitInputByServer(probeInput()).constFirst(); }
     QList<ProbeReport> runProbe() const
     {
-        return test::runProbeTask(databaseProbe().tasks(probeInput()).constFirst(), 60s);
+        return test::runProbeTask(databaseTestTasks(probeInput()).constFirst(), 60s);
     }
 
     test::MariaDbServer m_server;

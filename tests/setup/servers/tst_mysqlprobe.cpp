@@ -623,7 +623,7 @@ private:
     }
     QList<ProbeReport> runProbe(std::chrono::milliseconds timeout = 10s) const
     {
-        return test::runProbeTask(databaseProbe().tasks(probeInput()).first(), timeout);
+        return test::runProbeTask(databaseTestTasks(probeInput()).first(), timeout);
     }
     bool dropDatabases()
     {

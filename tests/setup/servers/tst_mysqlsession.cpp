@@ -62,7 +62,7 @@ QList<ProbeReport> runProbe(int port, std::chrono::milliseconds timeout = 60s)
     plan.connection().port = port;
     plan.connection().urlOptions = u"useSSL=true&verifyServerCertificate=false"_s;
     const ProbeInput input{plan, profileById(plan.product), {{kDatabasePasswordName, kPassword}}};
-    return test::runProbeTask(databaseProbe().tasks(input).first(), timeout);
+    return test::runProbeTask(databaseTestTasks(input).first(), timeout);
 }
 
 } // namespace

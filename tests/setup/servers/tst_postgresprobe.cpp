@@ -425,7 +425,7 @@ private slots:
         changeDatabaseType(server, *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
         server.port = m_server.port();
         const auto readinessAfter = [this](const QList<ProbeReport> &reports) {
-            return assessReadiness(probeInput(), {}, {{kDatabaseProbeName, {reports, {}}}});
+            return assessReadiness(probeInput(), {}, {{ServiceId::Databases, {reports, {}}}});
         };
 
         // Without the driver, the test knows only that the port is open.
@@ -703,7 +703,7 @@ private:
     ProbeInput probeInput() const { return {m_plan, profileById(m_plan.product), m_secrets}; }
     QList<ProbeReport> runProbe(std::chrono::milliseconds timeout = 20s) const
     {
-        return test::runProbeTask(databaseProbe().tasks(probeInput()).first(), timeout);
+        return test::runProbeTask(databaseTestTasks(probeInput()).first(), timeout);
     }
     /// Undoes the changes of any data row of each_problem_affects_only_its_own_check().
     bool resetServer()

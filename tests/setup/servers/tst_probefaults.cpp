@@ -79,7 +79,7 @@ class TestProbeFaults : public QObject {
 private slots:
     void each_probe_reports_each_fault_within_its_timeout_data()
     {
-        QTest::addColumn<QString>("probe");
+        QTest::addColumn<ServiceId>("probe");
         QTest::addColumn<Fault>("fault");
         QTest::addColumn<QString>("scheme");
         const QList<std::pair<const char *, Fault>> faults{
@@ -87,12 +87,12 @@ private slots:
             {"silent", Fault::Silent},           {"slow", Fault::Slow},
             {"closes", Fault::ClosesAtOnce},     {"garbage", Fault::Garbage},
             {"web server", Fault::WrongProtocol}};
-        for (const Probe &probe : probeCatalog()) {
+        for (const Service &probe : allServices()) {
             // Skip two connection tests: "hosts" opens no connections, and "hbase" relies on the
             // ZooKeeper test to report a faulty server.
-            if (probe.name == u"hosts"_s || probe.name == u"hbase"_s)
+            if (probe.id == ServiceId::Hosts || probe.id == ServiceId::HBase)
                 continue;
-            const QStringList schemes = probe.name == u"svn"_s
+            const QStringList schemes = probe.id == ServiceId::Subversion
                                             ? QStringList{u"svn"_s, u"http"_s, u"https"_s}
                                             : QStringList{u"svn"_s};
             for (const QString &scheme : schemes) {
@@ -101,20 +101,19 @@ private slots:
                     // http:// URL, so skip that combination.
                     if (fault == Fault::WrongProtocol && scheme == u"http"_s)
                         continue;
-                    QTest::addRow("%s over %s: %s", qPrintable(probe.name), qPrintable(scheme),
-                                  name)
-                        << probe.name << fault << scheme;
+                    QTest::addRow("%s over %s: %s", probe.name.data(), qPrintable(scheme), name)
+                        << probe.id << fault << scheme;
                 }
             }
         }
     }
     void each_probe_reports_each_fault_within_its_timeout()
     {
-        QFETCH(const QString, probe);
+        QFETCH(const ServiceId, probe);
         QFETCH(const Fault, fault);
         QFETCH(const QString, scheme);
         const test::FaultServer server(fault);
-        const QList<ProbeTask> tasks = probeTasks(probeInputFor(server.port(), scheme), {probe});
+        const QList<ProbeTask> tasks = probeTasks(probeInputFor(server.port(), scheme), probe);
         QVERIFY(!tasks.isEmpty());
         ProbeRunner runner;
         const test::HangGuard hangGuard;
@@ -143,19 +142,19 @@ private slots:
 
     void cancelled_probe_ends_long_before_its_timeout_data()
     {
-        QTest::addColumn<QString>("probe");
-        for (const Probe &probe : probeCatalog()) {
-            if (probe.name != u"hosts"_s)
-                QTest::addRow("%s", qPrintable(probe.name)) << probe.name;
+        QTest::addColumn<ServiceId>("probe");
+        for (const Service &probe : allServices()) {
+            if (probe.id != ServiceId::Hosts)
+                QTest::addRow("%s", probe.name.data()) << probe.id;
         }
     }
     void cancelled_probe_ends_long_before_its_timeout()
     {
-        QFETCH(const QString, probe);
+        QFETCH(const ServiceId, probe);
         const test::FaultServer server(Fault::Silent);
         ProbeRunner runner;
         QFuture<ProbeReport> future =
-            runner.start(probeTasks(probeInputFor(server.port(), u"svn"_s), {probe}).first(), 60s);
+            runner.start(probeTasks(probeInputFor(server.port(), u"svn"_s), probe).first(), 60s);
         QTRY_VERIFY(server.acceptedConnectionCount() > 0);
         const test::HangGuard hangGuard;
         future.cancel();

@@ -45,7 +45,7 @@ ProbeTask svnTaskFor(const QString &url, const QString &user = u"writer"_s,
                                  .clientJars = {},
                                  .unknownKeys = {}};
     input.secrets.insert(kSvnPasswordName, password);
-    return svnProbe().tasks(input).value(0);
+    return svnTestTasks(input).value(0);
 }
 
 /// Summarizes the reports as "server passed, certificate failed". Skipped checks and the clock

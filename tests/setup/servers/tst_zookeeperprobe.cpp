@@ -34,7 +34,7 @@ QList<ProbeTask> zooKeeperTasksFor(const QStringList &quorum, int port)
     input.plan.eventStore.kind = EventStoreKind::HBase;
     input.plan.eventStore.zookeeperQuorum = quorum;
     input.plan.eventStore.zookeeperPort = port;
-    return probeTasks(input, {u"zookeeper"_s});
+    return probeTasks(input, ServiceId::ZooKeeper);
 }
 
 /// Returns the statuses of all checks, such as "failed skipped skipped".

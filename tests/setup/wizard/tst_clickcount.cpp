@@ -105,10 +105,10 @@ private:
         const test::FakeCheckResult jdbc{
             .id = CheckId::Driver,
             .facts = {.wasDriverRun = !input.plan.connection().driverJar.isEmpty()}};
-        QList<ProbeTask> tasks = probeTasks(input, {kDatabaseProbeName});
+        QList<ProbeTask> tasks = probeTasks(input, ServiceId::Databases);
         for (ProbeTask &task : tasks)
             task =
-                test::fakeConnectionTest(task.probe, task.target, task.where,
+                test::fakeConnectionTest(task.service, task.target, task.where,
                                          {{CheckId::Server}, {CheckId::SignIn}, databases, jdbc});
         return tasks;
     }

@@ -8,6 +8,7 @@
 #include "frame/widgets/steplist.h"
 #include "setup/databases/databasecreation.h"
 #include "setup/rules/validate.h"
+#include "setup/services/probecatalog.h"
 #include "support/hangguard.h"
 #include "support/scriptedprobes.h"
 #include "support/testmain.h"
@@ -67,14 +68,14 @@ QList<FakeCheckResult> sampleMysqlResults()
 ProbeTask fakeMysqlTest(const QList<FakeCheckResult> &checkResults,
                         const ResultSemaphore &resultSemaphore = {})
 {
-    return fakeConnectionTest(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
-                              checkResults, resultSemaphore);
+    return fakeConnectionTest(ServiceId::Databases, u"192.0.2.53:3306"_s,
+                              u"connections/main/host"_s, checkResults, resultSemaphore);
 }
 
 ProbeTask fakeZooKeeperTest(const QString &host, const QList<FakeCheckResult> &checkResults)
 {
-    return fakeConnectionTest(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
-                              checkResults);
+    return fakeConnectionTest(ServiceId::ZooKeeper, host + u":2181"_s,
+                              u"eventStore/zookeeperQuorum"_s, checkResults);
 }
 
 /// Shows one page of the wizard, with fake connection tests in place of the real ones.
@@ -189,9 +190,9 @@ private slots:
 
     void stop_button_ends_the_connection_test_immediately()
     {
-        ConnectionPanelFixture fixture(
-            u"databases"_s,
-            {hangingConnectionTest(u"databases"_s, u"db:3306"_s, u"connections/main/host"_s)});
+        ConnectionPanelFixture fixture(u"databases"_s,
+                                       {hangingConnectionTest(ServiceId::Databases, u"db:3306"_s,
+                                                              u"connections/main/host"_s)});
         fixture.driver.click(kTestButtonName);
         QCOMPARE(fixture.buttonText(), u"Stop test"_s);
         const test::HangGuard hangGuard;
@@ -211,16 +212,16 @@ private slots:
     void missing_password_is_requested_data()
     {
         QTest::addColumn<QString>("step");
-        QTest::addColumn<QString>("probe");
+        QTest::addColumn<ServiceId>("probe");
         QTest::addColumn<QString>("field");
-        QTest::newRow("MySQL") << u"databases"_s << u"databases"_s << u"mysqlPasswordEdit"_s;
+        QTest::newRow("MySQL") << u"databases"_s << ServiceId::Databases << u"mysqlPasswordEdit"_s;
         QTest::newRow("Subversion")
-            << u"deployment-synchronizer"_s << u"svn"_s << u"svnPasswordEdit"_s;
+            << u"deployment-synchronizer"_s << ServiceId::Subversion << u"svnPasswordEdit"_s;
     }
     void missing_password_is_requested()
     {
         QFETCH(const QString, step);
-        QFETCH(const QString, probe);
+        QFETCH(const ServiceId, probe);
         QFETCH(const QString, field);
         ConnectionPanelFixture fixture(
             step, {fakeConnectionTest(probe, u"x:1"_s, {}, {{CheckId::Server}})});
@@ -230,7 +231,7 @@ private slots:
         QVERIFY(fixture.resultTexts().contains(u"Enter the password to test the connection."_s));
         QVERIFY(!fixture.hasResults());
         QVERIFY(fixture.driver.isNextEnabled());
-        fixture.driver.saveScreenshot(probe + u"-password"_s);
+        fixture.driver.saveScreenshot(step + u"-password"_s);
         fixture.driver.fill(field, u"s3cret"_s);
         // Leaving the field starts the test.
         QTRY_COMPARE(fixture.buttonText(), u"Test again"_s);
@@ -239,9 +240,9 @@ private slots:
 
     void click_that_leaves_the_password_field_does_not_stop_its_test()
     {
-        ConnectionPanelFixture fixture(
-            u"databases"_s,
-            {hangingConnectionTest(u"databases"_s, u"db:3306"_s, u"connections/main/host"_s)});
+        ConnectionPanelFixture fixture(u"databases"_s,
+                                       {hangingConnectionTest(ServiceId::Databases, u"db:3306"_s,
+                                                              u"connections/main/host"_s)});
         QApplication::setActiveWindow(&fixture.driver.wizard());
         QWidget *password = fixture.driver.find(u"mysqlPasswordEdit"_s);
         password->setFocus();
@@ -268,9 +269,8 @@ private slots:
     {
         QFETCH(const QString, step);
         QList<ProbeTask> tasks;
-        for (const QString &probe :
-             {u"databases"_s, u"zookeeper"_s, u"hbase"_s, u"hdfs"_s, u"svn"_s, u"hosts"_s})
-            tasks.append(fakeConnectionTest(probe, u"x:1"_s, {}, {{CheckId::Server}}));
+        for (const Service &service : allServices())
+            tasks.append(fakeConnectionTest(service.id, u"x:1"_s, {}, {{CheckId::Server}}));
         ConnectionPanelFixture fixture(step, tasks);
         QTest::keyClick(&fixture.driver.wizard(), Qt::Key_T, Qt::ControlModifier);
         QStringList passedTestKinds;
@@ -278,7 +278,7 @@ private slots:
             passedTestKinds.clear();
             for (const ConnectionTest &test : fixture.driver.session().connectionTests().tests())
                 if (test.hasPassed())
-                    passedTestKinds.append(test.task.probe);
+                    passedTestKinds.append(serviceWithId(test.task.service).name);
             return !passedTestKinds.isEmpty() &&
                    fixture.driver.session().connectionTests().counts().runningCount == 0;
         };
@@ -532,7 +532,7 @@ private slots:
         {
             QList<ProbeTask> tasks;
             for (int i = 0; i < 20; ++i)
-                tasks.append(hangingConnectionTest(u"databases"_s, QString::number(i),
+                tasks.append(hangingConnectionTest(ServiceId::Databases, QString::number(i),
                                                    u"connections/main/host"_s));
             ConnectionPanelFixture fixture(u"databases"_s, tasks);
             fixture.driver.click(kTestButtonName);
@@ -569,10 +569,10 @@ private slots:
                                {{CheckId::Server, Failed, u"zk3:2181 did not respond within 3 s"_s,
                                  u"The quorum holds with two of three"_s}}),
              fakeConnectionTest(
-                 u"hbase"_s, u"master:60000"_s, u"eventStore/hbaseMaster"_s,
+                 ServiceId::HBase, u"master:60000"_s, u"eventStore/hbaseMaster"_s,
                  {{CheckId::Version, Passed, u"HBase 1.1.2"_s},
                   {CheckId::Master, Passed, u"The active master is master:60000"_s}}),
-             fakeConnectionTest(u"hdfs"_s, u"master:9000"_s, u"eventStore/hdfs"_s,
+             fakeConnectionTest(ServiceId::Hdfs, u"master:9000"_s, u"eventStore/hdfs"_s,
                                 {{CheckId::SafeMode, Warned, u"master:9000 is in safe mode"_s,
                                   u"Start DAS when it has left"_s}})});
         fixture.runConnectionTest();
@@ -600,7 +600,8 @@ private slots:
     {
         ConnectionPanelFixture fixture(
             u"deployment-synchronizer"_s,
-            {fakeConnectionTest(u"svn"_s, u"http://svn.example.com/svn"_s, u"deploymentSync/url"_s,
+            {fakeConnectionTest(ServiceId::Subversion, u"http://svn.example.com/svn"_s,
+                                u"deploymentSync/url"_s,
                                 {{CheckId::Server, Passed, u"svn.example.com:80 answers"_s},
                                  {CheckId::SignIn, Passed, u"das may sign in"_s},
                                  {CheckId::Repository, Passed, u"A repository, revision 4711"_s},

@@ -22,14 +22,14 @@ constexpr auto Skipped = State::NotChecked;
 
 ProbeTask fakeMysqlTest(const QList<FakeCheckResult> &checkResults)
 {
-    return fakeConnectionTest(u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
-                              checkResults);
+    return fakeConnectionTest(ServiceId::Databases, u"192.0.2.53:3306"_s,
+                              u"connections/main/host"_s, checkResults);
 }
 
 ProbeTask fakeZooKeeperTest(const QString &host, const QList<FakeCheckResult> &checkResults)
 {
-    return fakeConnectionTest(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
-                              checkResults);
+    return fakeConnectionTest(ServiceId::ZooKeeper, host + u":2181"_s,
+                              u"eventStore/zookeeperQuorum"_s, checkResults);
 }
 
 ConnectionTest createConnectionTest(const ProbeTask &task, ConnectionTestState state,
@@ -38,7 +38,7 @@ ConnectionTest createConnectionTest(const ProbeTask &task, ConnectionTestState s
     ConnectionTest test{task, state, false, {}};
     for (qsizetype i = 0; i < statuses.size(); ++i) {
         ProbeReport report;
-        report.probe = task.probe;
+        report.service = task.service;
         report.check = task.checks[i];
         report.target = task.target;
         report.status = statuses[i];

@@ -40,12 +40,12 @@ struct ConnectionTestsFixture {
     {
         tests().setTaskFactory([this](const ProbeInput &input) {
             QList<ProbeTask> tasks{fakeConnectionTest(
-                u"databases"_s, input.plan.connection().host + u":3306"_s,
+                ServiceId::Databases, input.plan.connection().host + u":3306"_s,
                 u"connections/main/host"_s,
                 {{CheckId::Server, State::Passed}, {CheckId::SignIn, signInStatus}},
                 resultSemaphore)};
             for (const QString &host : input.plan.eventStore.zookeeperQuorum)
-                tasks.append(fakeConnectionTest(u"zookeeper"_s, host + u":2181"_s,
+                tasks.append(fakeConnectionTest(ServiceId::ZooKeeper, host + u":2181"_s,
                                                 u"eventStore/zookeeperQuorum"_s,
                                                 {{CheckId::Session, State::Passed}}));
             return tasks;
@@ -53,9 +53,9 @@ struct ConnectionTestsFixture {
     }
 
     ConnectionTests &tests() { return session.connectionTests(); }
-    ConnectionTestCounts counts(const QStringList &probes = {}) { return tests().counts(probes); }
+    ConnectionTestCounts counts(ServiceIds probes = kAllServices) { return tests().counts(probes); }
     /// Starts the given connection tests and waits until they have finished.
-    void runTests(const QStringList &probes = {})
+    void runTests(ServiceIds probes = kAllServices)
     {
         tests().start(probes);
         QTRY_COMPARE(counts().runningCount, 0);
@@ -100,8 +100,8 @@ private slots:
         ConnectionTestsFixture fixture;
         fixture.pauseFakeTestsAfterChecks(1);
         QSignalSpy changedSpy(&fixture.tests(), &ConnectionTests::changed);
-        fixture.tests().start({u"databases"_s});
-        QTRY_COMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 1);
+        fixture.tests().start(ServiceId::Databases);
+        QTRY_COMPARE(fixture.tests().tests(ServiceId::Databases).first().reports.size(), 1);
         QCOMPARE(fixture.counts().runningCount, 1);
         // reports() leaves out the results of a connection test that is still running.
         QVERIFY(fixture.tests().reports().isEmpty());
@@ -114,9 +114,9 @@ private slots:
     void only_the_requested_connection_tests_run()
     {
         ConnectionTestsFixture fixture;
-        fixture.runTests({u"zookeeper"_s});
-        QCOMPARE(fixture.counts({u"zookeeper"_s}).untestedOrFailedCount, 0);
-        QCOMPARE(fixture.counts({u"databases"_s}).untestedOrFailedCount, 1);
+        fixture.runTests(ServiceId::ZooKeeper);
+        QCOMPARE(fixture.counts(ServiceId::ZooKeeper).untestedOrFailedCount, 0);
+        QCOMPARE(fixture.counts(ServiceId::Databases).untestedOrFailedCount, 1);
     }
 
     void failure_and_warning_counts_follow_the_test_results_data()
@@ -135,10 +135,10 @@ private slots:
         ConnectionTestsFixture fixture;
         fixture.signInStatus = status;
         fixture.installFakeConnectionTests();
-        fixture.runTests({u"databases"_s});
-        QTEST(fixture.counts({u"databases"_s}).untestedOrFailedCount, "notProved");
-        QTEST(fixture.counts({u"databases"_s}).failedCount, "failed");
-        QTEST(fixture.counts({u"databases"_s}).passedWithWarningsCount, "warned");
+        fixture.runTests(ServiceId::Databases);
+        QTEST(fixture.counts(ServiceId::Databases).untestedOrFailedCount, "notProved");
+        QTEST(fixture.counts(ServiceId::Databases).failedCount, "failed");
+        QTEST(fixture.counts(ServiceId::Databases).passedWithWarningsCount, "warned");
     }
 
     void changing_an_input_makes_its_test_stale_data()
@@ -185,10 +185,10 @@ private slots:
         ConnectionTestsFixture fixture;
         fixture.runTests();
         change(fixture.session);
-        QTEST(fixture.counts({u"databases"_s}).isStale, "mysql");
-        QTEST(fixture.counts({u"zookeeper"_s}).isStale, "zookeeper");
-        const int expectedNotPassedCount = (fixture.counts({u"databases"_s}).isStale ? 1 : 0) +
-                                           (fixture.counts({u"zookeeper"_s}).isStale ? 2 : 0);
+        QTEST(fixture.counts(ServiceId::Databases).isStale, "mysql");
+        QTEST(fixture.counts(ServiceId::ZooKeeper).isStale, "zookeeper");
+        const int expectedNotPassedCount = (fixture.counts(ServiceId::Databases).isStale ? 1 : 0) +
+                                           (fixture.counts(ServiceId::ZooKeeper).isStale ? 2 : 0);
         QCOMPARE(fixture.counts().untestedOrFailedCount, expectedNotPassedCount);
     }
 
@@ -204,12 +204,12 @@ private slots:
         ConnectionTestsFixture fixture;
         const qsizetype planIssueCount = fixture.session.allIssues().size();
         fixture.signInStatus = status;
-        fixture.runTests({u"databases"_s});
+        fixture.runTests(ServiceId::Databases);
         QTRY_COMPARE(fixture.session.allIssues().size(), planIssueCount + 1);
         fixture.session.setSecrets({{kDatabasePasswordName, u"other"_s}});
         QCOMPARE(fixture.session.allIssues().size(), planIssueCount);
         QVERIFY(fixture.tests().reports().isEmpty());
-        QVERIFY(fixture.tests().tests({u"databases"_s}).first().reports.isEmpty());
+        QVERIFY(fixture.tests().tests(ServiceId::Databases).first().reports.isEmpty());
     }
 
     void entered_password_is_tested_once_by_the_tests_that_use_it()
@@ -239,9 +239,9 @@ private slots:
         fixture.session.finishPasswordEntry(kDatabasePasswordName);
         QCOMPARE(fixture.counts().runningCount, 0);
         fixture.tests().repeat();
-        QCOMPARE(fixture.tests().counts({u"databases"_s}).runningCount, 0);
-        fixture.tests().start({u"databases"_s});
-        QCOMPARE(fixture.tests().counts({u"databases"_s}).runningCount, 1);
+        QCOMPARE(fixture.tests().counts(ServiceId::Databases).runningCount, 0);
+        fixture.tests().start(ServiceId::Databases);
+        QCOMPARE(fixture.tests().counts(ServiceId::Databases).runningCount, 1);
     }
 
     void password_is_not_sent_again_before_its_verdict()
@@ -249,13 +249,13 @@ private slots:
         ConnectionTestsFixture fixture;
         fixture.signInStatus = State::Error;
         fixture.pauseFakeTestsAfterChecks(1);
-        fixture.tests().start({u"databases"_s});
+        fixture.tests().start(ServiceId::Databases);
         QTRY_COMPARE(fixture.resultSemaphore->available(), 0);
         fixture.session.update({}, [](ClusterPlan &plan) { plan.databases.users.name = u"x"_s; });
         fixture.tests().startOutdated();
         fixture.resultSemaphore->release(3);
         QTRY_COMPARE(fixture.counts().failedCount, 1);
-        QVERIFY(fixture.tests().tests({u"databases"_s}).first().stopsBeforeSignIn);
+        QVERIFY(fixture.tests().tests(ServiceId::Databases).first().stopsBeforeSignIn);
         QCOMPARE(fixture.resultSemaphore->available(), 2); // No second test has used a permit.
     }
 
@@ -264,10 +264,10 @@ private slots:
         ConnectionTestsFixture fixture;
         fixture.signInStatus = State::Error;
         fixture.runTests();
-        QVERIFY(!fixture.tests().maySignInByItself(u"databases"_s));
+        QVERIFY(!fixture.tests().maySignInByItself(ServiceId::Databases));
         fixture.signInStatus = State::Passed;
         fixture.runTests();
-        QVERIFY(fixture.tests().maySignInByItself(u"databases"_s));
+        QVERIFY(fixture.tests().maySignInByItself(ServiceId::Databases));
     }
 
     void each_part_of_an_address_needs_a_confirmation_data()
@@ -288,10 +288,10 @@ private slots:
         QFETCH(const PlanSession::PlanEdit, edit);
         ConnectionTestsFixture fixture;
         fixture.session.update({}, edit);
-        fixture.session.setSecret(kSvnPasswordName, u"of another server"_s);
-        QVERIFY(!fixture.tests().maySignInByItself(u"databases"_s));
-        fixture.session.setSecret(kDatabasePasswordName, u"typed afterwards"_s);
-        QVERIFY(fixture.tests().maySignInByItself(u"databases"_s));
+        fixture.session.passwords().set(kSvnPasswordName, u"of another server"_s);
+        QVERIFY(!fixture.tests().maySignInByItself(ServiceId::Databases));
+        fixture.session.passwords().set(kDatabasePasswordName, u"typed afterwards"_s);
+        QVERIFY(fixture.tests().maySignInByItself(ServiceId::Databases));
     }
 
     void test_whose_sign_in_was_skipped_has_not_passed()
@@ -299,7 +299,7 @@ private slots:
         ConnectionTestsFixture fixture;
         fixture.signInStatus = State::NotChecked;
         fixture.runTests();
-        QCOMPARE(fixture.counts({u"databases"_s}).untestedOrFailedCount, 1);
+        QCOMPARE(fixture.counts(ServiceId::Databases).untestedOrFailedCount, 1);
     }
 
     void new_driver_keeps_a_refusal_and_repeats_any_other_test()
@@ -312,7 +312,7 @@ private slots:
             QVERIFY(refreshes.wait());
         };
         fixture.pauseFakeTestsAfterChecks(2);
-        fixture.runTests({u"databases"_s});
+        fixture.runTests(ServiceId::Databases);
         fixture.signInStatus = State::Error;
         chooseDriver(u"/jars/mysql-connector-java-5.1.48.jar"_s);
         QTRY_COMPARE(fixture.counts().runningCount, 1);
@@ -330,10 +330,10 @@ private slots:
     {
         ConnectionTestsFixture fixture;
         fixture.pauseFakeTestsAfterChecks(1);
-        fixture.tests().start({u"databases"_s});
-        QTRY_COMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 1);
-        fixture.tests().renew({u"databases"_s});
-        QCOMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 0);
+        fixture.tests().start(ServiceId::Databases);
+        QTRY_COMPARE(fixture.tests().tests(ServiceId::Databases).first().reports.size(), 1);
+        fixture.tests().renew(ServiceId::Databases);
+        QCOMPARE(fixture.tests().tests(ServiceId::Databases).first().reports.size(), 0);
         QCOMPARE(fixture.counts().runningCount, 1);
     }
 
@@ -345,7 +345,7 @@ private slots:
             u"change"_s, [](ClusterPlan &editedPlan) { editedPlan.connection().host = u"db2"_s; });
         QVERIFY(fixture.counts().isStale);
         fixture.session.undoStack().undo();
-        QCOMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 2);
+        QCOMPARE(fixture.tests().tests(ServiceId::Databases).first().reports.size(), 2);
         QVERIFY(!fixture.counts().isStale);
         QCOMPARE(fixture.counts().untestedOrFailedCount, 0);
     }
@@ -355,8 +355,8 @@ private slots:
         ConnectionTestsFixture fixture;
         fixture.tests().setTaskFactory([](const ProbeInput &) {
             return QList<ProbeTask>{
-                fakeConnectionTest(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{CheckId::Names}}),
-                fakeConnectionTest(u"hosts"_s, u"b"_s, u"nodes/1/ip"_s,
+                fakeConnectionTest(ServiceId::Hosts, u"a"_s, u"nodes/0/ip"_s, {{CheckId::Names}}),
+                fakeConnectionTest(ServiceId::Hosts, u"b"_s, u"nodes/1/ip"_s,
                                    {{CheckId::Names, State::Error}})};
         });
         QCOMPARE(fixture.counts().untestedOrFailedCount, 0);
@@ -371,7 +371,7 @@ private slots:
         fixture.tests().setTaskFactory([&factoryCallCount](const ProbeInput &) {
             ++factoryCallCount;
             return QList<ProbeTask>{
-                fakeConnectionTest(u"hosts"_s, u"a"_s, u"nodes/0/ip"_s, {{CheckId::Names}})};
+                fakeConnectionTest(ServiceId::Hosts, u"a"_s, u"nodes/0/ip"_s, {{CheckId::Names}})};
         });
         fixture.runTests();
         const int callCountBefore = factoryCallCount;
@@ -405,20 +405,20 @@ private slots:
         fixture.session.setSecrets({});
         QCOMPARE(fixture.tests().missingPasswordNames(), QStringList{u"mysql.password"_s});
         fixture.runTests();
-        QCOMPARE(fixture.counts({u"databases"_s}).untestedOrFailedCount, 1);
-        QVERIFY(!fixture.counts({u"databases"_s}).lastTestEndedAt.isValid());
-        QCOMPARE(fixture.counts({u"zookeeper"_s}).untestedOrFailedCount, 0);
+        QCOMPARE(fixture.counts(ServiceId::Databases).untestedOrFailedCount, 1);
+        QVERIFY(!fixture.counts(ServiceId::Databases).lastTestEndedAt.isValid());
+        QCOMPARE(fixture.counts(ServiceId::ZooKeeper).untestedOrFailedCount, 0);
     }
 
     void stopping_a_test_keeps_the_results_received_so_far()
     {
         ConnectionTestsFixture fixture;
         fixture.pauseFakeTestsAfterChecks(1);
-        fixture.tests().start({u"databases"_s});
-        QTRY_COMPARE(fixture.tests().tests({u"databases"_s}).first().reports.size(), 1);
+        fixture.tests().start(ServiceId::Databases);
+        QTRY_COMPARE(fixture.tests().tests(ServiceId::Databases).first().reports.size(), 1);
         fixture.tests().stop();
         QCOMPARE(fixture.counts().runningCount, 0);
-        const ConnectionTest test = fixture.tests().tests({u"databases"_s}).first();
+        const ConnectionTest test = fixture.tests().tests(ServiceId::Databases).first();
         QVERIFY(test.state == ConnectionTestState::Stopped);
         QCOMPARE(test.reports.size(), 1);
         QVERIFY(!test.hasPassed());
@@ -428,16 +428,16 @@ private slots:
     {
         ConnectionTestsFixture fixture;
         fixture.pauseFakeTestsAfterChecks(1);
-        fixture.tests().start({u"databases"_s});
+        fixture.tests().start(ServiceId::Databases);
         const auto reportCount = [&fixture] {
-            return fixture.tests().tests({u"databases"_s}).first().reports.size();
+            return fixture.tests().tests(ServiceId::Databases).first().reports.size();
         };
         QTRY_COMPARE(reportCount(), 1);
-        fixture.tests().start({u"databases"_s});
+        fixture.tests().start(ServiceId::Databases);
         QCOMPARE(reportCount(), 1);
         fixture.session.update(
             u"change"_s, [](ClusterPlan &editedPlan) { editedPlan.connection().host = u"db2"_s; });
-        fixture.tests().start({u"databases"_s});
+        fixture.tests().start(ServiceId::Databases);
         QCOMPARE(reportCount(), 0);
         QVERIFY(!fixture.counts().isStale);
     }
@@ -451,8 +451,8 @@ private slots:
             tests.setTaskFactory([](const ProbeInput &) {
                 QList<ProbeTask> tasks;
                 for (int i = 0; i < 20; ++i)
-                    tasks.append(
-                        test::hangingConnectionTest(u"hosts"_s, QString::number(i), u"hosts"_s));
+                    tasks.append(test::hangingConnectionTest(ServiceId::Hosts, QString::number(i),
+                                                             u"hosts"_s));
                 return tasks;
             });
             session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));

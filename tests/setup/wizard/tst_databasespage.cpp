@@ -520,7 +520,7 @@ void TestDatabasesPage::test_result_shows_the_state_of_each_database()
     ConnectionTests &tests = fixture.session.connectionTests();
     tests.setTaskFactory([facts](const ProbeInput &) {
         return QList<ProbeTask>{test::fakeConnectionTest(
-            kDatabaseProbeName, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
+            ServiceId::Databases, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
             {{CheckId::Databases, State::Warning, u"1 is missing"_s, {}, facts}})};
     });
     QVERIFY(!fixture.find<QAbstractButton>("createDatabasesButton")->isEnabled());
@@ -550,7 +550,7 @@ void TestDatabasesPage::hint_names_the_script_for_tables_that_the_page_cannot_cr
     ConnectionTests &tests = fixture.session.connectionTests();
     tests.setTaskFactory([facts](const ProbeInput &) {
         return QList<ProbeTask>{test::fakeConnectionTest(
-            kDatabaseProbeName, u"192.0.2.53:1433"_s, u"connections/main/host"_s,
+            ServiceId::Databases, u"192.0.2.53:1433"_s, u"connections/main/host"_s,
             {{CheckId::Databases, State::Passed, u"All exist"_s, {}, facts}})};
     });
     fixture.session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});
@@ -566,7 +566,7 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
     ConnectionTests &tests = fixture.session.connectionTests();
     tests.setTaskFactory([](const ProbeInput &) {
         return QList<ProbeTask>{test::fakeConnectionTest(
-            kDatabaseProbeName, u"10.20.0.10:3306"_s, u"connections/main/host"_s,
+            ServiceId::Databases, u"10.20.0.10:3306"_s, u"connections/main/host"_s,
             {{CheckId::Server, State::Error}, {CheckId::Databases, State::NotChecked}})};
     });
     fixture.session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});

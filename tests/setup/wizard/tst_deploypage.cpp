@@ -246,7 +246,7 @@ private slots:
         fixture.driver.session().connectionTests().setTaskFactory([](const ProbeInput &input) {
             const bool isRight = input.secrets.value(kSvnPasswordName) == "svn-pass"_L1;
             return QList{test::fakeConnectionTest(
-                u"svn"_s, u"svn"_s, u"deploymentSync/url"_s,
+                ServiceId::Subversion, u"svn"_s, u"deploymentSync/url"_s,
                 {{CheckId::SignIn, isRight ? State::Passed : State::Error, u"Access denied"_s}})};
         });
         fixture.driver.fill(u"writeFolderEdit"_s, fixture.path(u"out"_s));

@@ -169,7 +169,7 @@ void TestEventStorePage::hosts_table_is_hidden_until_a_name_needs_it()
     test::WizardDriver driver(plan);
     ConnectionTests &tests = driver.session().connectionTests();
     tests.setTaskFactory([&](const ProbeInput &) {
-        return QList{test::fakeConnectionTest(kZooKeeperProbeName, quorum + u":2181"_s,
+        return QList{test::fakeConnectionTest(ServiceId::ZooKeeper, quorum + u":2181"_s,
                                               u"eventStore/zookeeperQuorum"_s,
                                               {{CheckId::Server, status, u"The result"_s}})};
     });

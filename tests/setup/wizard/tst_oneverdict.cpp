@@ -61,7 +61,7 @@ QString verdictOfReviewPanel(test::WizardDriver &driver)
 
 struct ServiceStep {
     QString id;
-    QString probe; ///< The test that a row of the test data disturbs.
+    ServiceId service; ///< The test that a row of the test data disturbs.
     QStringList cardIds;
     PlanSession::PlanEdit changeAddress;
     PlanSession::PlanEdit makeError;
@@ -69,17 +69,17 @@ struct ServiceStep {
 
 const QList<ServiceStep> kSteps{
     {u"databases"_s,
-     kDatabaseProbeName,
+     ServiceId::Databases,
      {kDatabaseCardId},
      [](ClusterPlan &plan) { ++plan.connection().port; },
      [](ClusterPlan &plan) { plan.connection().driverClass = u"org.postgresql.Driver"_s; }},
     {u"event-store"_s,
-     kZooKeeperProbeName,
+     ServiceId::ZooKeeper,
      {kZooKeeperCardId, kHBaseCardId, kHdfsCardId},
      [](ClusterPlan &plan) { ++plan.eventStore.zookeeperPort; },
      [](ClusterPlan &plan) { plan.eventStore.dfsDataDir = u"relative"_s; }},
     {u"deployment-synchronizer"_s,
-     kSvnProbeName,
+     ServiceId::Subversion,
      {kSubversionCardId},
      [](ClusterPlan &plan) { plan.deploymentSync.url += u"/other"_s; },
      [](ClusterPlan &plan) { plan.deploymentSync.autoCommitNodeId = u"nobody"_s; }}};
@@ -142,9 +142,9 @@ public:
                 QFile::copy(driver.session().resolvePath(driver.session().plan().source), pack));
             driver.session().update({}, [&pack](ClusterPlan &plan) { plan.source = pack; });
         }
-        for (const Probe &probe : probeCatalog()) {
-            if (m_situation != "untested"_L1 || probe.name != m_step.probe)
-                tests().start({probe.name});
+        for (const Service &service : allServices()) {
+            if (m_situation != "untested"_L1 || service.id != m_step.service)
+                tests().start({service.id});
         }
         waitForTests();
         if (m_situation == "plan error"_L1)
@@ -152,7 +152,7 @@ public:
         if (m_situation == "stale"_L1 || m_situation == "not signed in"_L1)
             driver.session().update({}, m_step.changeAddress);
         if (m_situation == "not signed in"_L1)
-            tests().renew({m_step.probe});
+            tests().renew({m_step.service});
         waitForTests();
     }
 
@@ -206,9 +206,9 @@ private:
         bool hasFoundServer = false;
         for (ProbeTask &task : tasks) {
             const bool isAffected =
-                task.probe == m_step.probe && !std::exchange(hasFoundServer, true);
+                task.service == m_step.service && !std::exchange(hasFoundServer, true);
             const bool hangs = isAffected && m_situation == "testing"_L1;
-            task = test::fakeConnectionTest(task.probe, task.target, task.where,
+            task = test::fakeConnectionTest(task.service, task.target, task.where,
                                             resultsFor(isAffected ? m_situation : QString(), task),
                                             hangs ? std::make_shared<QSemaphore>() : nullptr);
         }

@@ -431,8 +431,8 @@ private slots:
         QCOMPARE(std::ranges::count(review.session.issues(), u"hosts/"_s + host, &Issue::where), 1);
         review.session.connectionTests().setTaskFactory([&host](const ProbeInput &) {
             const QString key = u"eventStore/zookeeperQuorum"_s;
-            return QList{test::fakeConnectionTest(u"zookeeper"_s, u"first:2181"_s, key, {{}}),
-                         test::fakeConnectionTest(u"zookeeper"_s, host + u":2181"_s, key,
+            return QList{test::fakeConnectionTest(ServiceId::ZooKeeper, u"first:2181"_s, key, {{}}),
+                         test::fakeConnectionTest(ServiceId::ZooKeeper, host + u":2181"_s, key,
                                                   {{CheckId::Server, State::Error,
                                                     u"This computer cannot resolve "_s + host}})};
         });

@@ -31,10 +31,10 @@ constexpr auto Skipped = State::NotChecked;
 
 /// Returns a connection test that reads one byte from a real socket on `port`, as the real tests
 /// do. Its timeout is long enough for a silent server to keep it running until it is cancelled.
-ProbeTask connectionTestThatReadsSocket(const QString &probe, const QString &where, int port)
+ProbeTask connectionTestThatReadsSocket(ServiceId probe, const QString &where, int port)
 {
     ProbeTask task;
-    task.probe = probe;
+    task.service = probe;
     task.target = u"127.0.0.1:%1"_s.arg(port);
     task.where = where;
     task.checks = {CheckId::Server};
@@ -53,7 +53,8 @@ ProbeTask connectionTestThatReadsSocket(const QString &probe, const QString &whe
 
 ProbeTask fakeZooKeeperTest(const QString &host, State status, const QString &summary)
 {
-    return fakeConnectionTest(u"zookeeper"_s, host + u":2181"_s, u"eventStore/zookeeperQuorum"_s,
+    return fakeConnectionTest(ServiceId::ZooKeeper, host + u":2181"_s,
+                              u"eventStore/zookeeperQuorum"_s,
                               {{CheckId::Server, status, summary}});
 }
 
@@ -63,7 +64,7 @@ QList<ProbeTask> sampleConnectionTests()
 {
     return {
         fakeConnectionTest(
-            u"databases"_s, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
+            ServiceId::Databases, u"192.0.2.53:3306"_s, u"connections/main/host"_s,
             {{CheckId::Server, Passed, u"MySQL 5.7.44"_s, {}, {.version = u"5.7.44"_s}},
              {CheckId::Connections, Failed, u"The server allows 151, this cluster may open 2,100"_s,
               u"Set max_connections to 2200 in my.cnf"_s}}),
@@ -72,16 +73,17 @@ QList<ProbeTask> sampleConnectionTests()
         fakeZooKeeperTest(u"hbase3.example.com"_s, Failed,
                           u"hbase3.example.com:2181 did not respond within 3 s"_s),
         fakeConnectionTest(
-            u"hbase"_s, u"hbase1.example.com:60000"_s, u"eventStore/hbaseMaster"_s,
+            ServiceId::HBase, u"hbase1.example.com:60000"_s, u"eventStore/hbaseMaster"_s,
             {{CheckId::Version, Passed, u"HBase 1.1.2"_s, {}, {.version = u"1.1.2"_s}}}),
         fakeConnectionTest(
-            u"hdfs"_s, u"hbase1.example.com:9000"_s, u"eventStore/hdfs"_s,
+            ServiceId::Hdfs, u"hbase1.example.com:9000"_s, u"eventStore/hdfs"_s,
             {{CheckId::SafeMode, Warned, u"hbase1.example.com:9000 is in safe mode"_s}}),
-        fakeConnectionTest(u"svn"_s, u"http://svn.example.com/svn"_s, u"deploymentSync/url"_s,
+        fakeConnectionTest(ServiceId::Subversion, u"http://svn.example.com/svn"_s,
+                           u"deploymentSync/url"_s,
                            {{CheckId::Server, Failed,
                              u"svn.example.com:80 refuses the connection"_s, u"Start the server"_s},
                             {CheckId::SignIn, Skipped, u"The server does not respond"_s}}),
-        fakeConnectionTest(u"hosts"_s, u"receiver2"_s, u"nodes/1/hostName"_s,
+        fakeConnectionTest(ServiceId::Hosts, u"receiver2"_s, u"nodes/1/hostName"_s,
                            {{CheckId::Names, Failed, u"receiver2.example.com does not resolve"_s,
                              u"Add it to the DNS"_s}})};
 }
@@ -141,21 +143,22 @@ private slots:
         const test::FaultServer respondingServer(test::Fault::WrongProtocol);
         const test::FaultServer refusingServer(test::Fault::Refused);
         ReviewPageFixture fixture(
-            {connectionTestThatReadsSocket(u"databases"_s, u"connections/main/host"_s,
+            {connectionTestThatReadsSocket(ServiceId::Databases, u"connections/main/host"_s,
                                            respondingServer.port()),
-             connectionTestThatReadsSocket(u"zookeeper"_s, u"eventStore/zookeeperQuorum"_s,
+             connectionTestThatReadsSocket(ServiceId::ZooKeeper, u"eventStore/zookeeperQuorum"_s,
                                            silentServer.port()),
-             connectionTestThatReadsSocket(u"zookeeper"_s, u"eventStore/zookeeperQuorum"_s,
+             connectionTestThatReadsSocket(ServiceId::ZooKeeper, u"eventStore/zookeeperQuorum"_s,
                                            packetDroppingServer.port()),
-             connectionTestThatReadsSocket(u"zookeeper"_s, u"eventStore/zookeeperQuorum"_s,
+             connectionTestThatReadsSocket(ServiceId::ZooKeeper, u"eventStore/zookeeperQuorum"_s,
                                            secondSilentServer.port()),
-             connectionTestThatReadsSocket(u"hbase"_s, u"eventStore/hbaseMaster"_s,
+             connectionTestThatReadsSocket(ServiceId::HBase, u"eventStore/hbaseMaster"_s,
                                            respondingServer.port()),
-             connectionTestThatReadsSocket(u"hdfs"_s, u"eventStore/hdfs"_s,
+             connectionTestThatReadsSocket(ServiceId::Hdfs, u"eventStore/hdfs"_s,
                                            respondingServer.port()),
-             connectionTestThatReadsSocket(u"svn"_s, u"deploymentSync/url"_s,
+             connectionTestThatReadsSocket(ServiceId::Subversion, u"deploymentSync/url"_s,
                                            refusingServer.port()),
-             connectionTestThatReadsSocket(u"hosts"_s, u"nodes/0/ip"_s, respondingServer.port())});
+             connectionTestThatReadsSocket(ServiceId::Hosts, u"nodes/0/ip"_s,
+                                           respondingServer.port())});
         fixture.driver.click(u"testAllButton"_s);
         QTRY_COMPARE(fixture.statusText(), u"Testing 5 of 8"_s);
         QCOMPARE(fixture.tests().counts().runningCount, 3);
@@ -267,14 +270,15 @@ private slots:
         ConnectionTests &tests = driver.session().connectionTests();
         tests.setTaskFactory([](const ProbeInput &) { return sampleConnectionTests(); });
         QVERIFY(driver.wizard().goToStep(u"review"_s));
-        QCOMPARE(tests.counts({u"hbase"_s}).runningCount, 1);
-        QCOMPARE(tests.counts({u"databases"_s}).runningCount, 0); // The session has no password.
+        QCOMPARE(tests.counts(ServiceId::HBase).runningCount, 1);
+        QCOMPARE(tests.counts(ServiceId::Databases).runningCount,
+                 0); // The session has no password.
         QTRY_COMPARE(tests.counts().runningCount, 0);
 
         QVERIFY(driver.wizard().goToStep(u"nodes"_s));
         QVERIFY(driver.wizard().goToStep(u"review"_s));
-        QCOMPARE(tests.counts({u"hbase"_s}).runningCount, 1);
-        QCOMPARE(tests.counts({u"zookeeper"_s}).runningCount, 3);
+        QCOMPARE(tests.counts(ServiceId::HBase).runningCount, 1);
+        QCOMPARE(tests.counts(ServiceId::ZooKeeper).runningCount, 3);
     }
 };
 

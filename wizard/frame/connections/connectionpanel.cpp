@@ -45,17 +45,17 @@ int rankInList(const CheckRow &row)
 
 } // namespace
 
-ConnectionPanel::ConnectionPanel(PlanSession &session, QStringList probeNames)
-    : ConnectionPanel(session, std::move(probeNames), newButton({}, u"testConnectionButton"_s))
+ConnectionPanel::ConnectionPanel(PlanSession &session, ServiceIds serviceIds)
+    : ConnectionPanel(session, serviceIds, newButton({}, u"testConnectionButton"_s))
 {
 }
 
-ConnectionPanel::ConnectionPanel(PlanSession &session, QStringList probeNames,
+ConnectionPanel::ConnectionPanel(PlanSession &session, ServiceIds serviceIds,
                                  QPushButton *testButton)
     : CheckPanel(tr("Connection"), u"testConnection"_s, testButton, Overflow::Grows),
       m_session(session),
       m_connectionTests(session.connectionTests()),
-      m_probeNames(std::move(probeNames)),
+      m_serviceIds(serviceIds),
       m_testButton(testButton)
 {
     setMinimumHeight(Grid(this).lines(kMinimumConnectionPanelLines));
@@ -87,7 +87,7 @@ ConnectionPanel::ConnectionPanel(PlanSession &session, QStringList probeNames,
 
 QList<ServiceStatus> ConnectionPanel::services() const
 {
-    return serviceStatuses(m_session, m_probeNames);
+    return serviceStatuses(m_session, m_serviceIds);
 }
 
 /// Another page may have changed what these tests depend on, such as the number of nodes.
@@ -132,7 +132,7 @@ void ConnectionPanel::catchUp()
         return m_catchUpTimer.start(kEndOfClickPollInterval);
     if (!isUserTyping() && std::exchange(m_areTestsDue, false)) {
         m_connectionTests.startOutdated();
-        m_connectionTests.startUntested(m_probeNames);
+        m_connectionTests.startUntested(m_serviceIds);
     }
     refresh();
 }
@@ -154,8 +154,8 @@ void ConnectionPanel::startTests()
     if (!m_isServiceUsed)
         return;
     m_errorRow.reset();
-    m_connectionTests.start(m_probeNames);
-    const QStringList passwordNames = m_connectionTests.missingPasswordNames(m_probeNames);
+    m_connectionTests.start(m_serviceIds);
+    const QStringList passwordNames = m_connectionTests.missingPasswordNames(m_serviceIds);
     if (!passwordNames.isEmpty())
         emit fieldRequested(planKeyForPassword(passwordNames.first()));
 }
@@ -178,7 +178,7 @@ void ConnectionPanel::startOrStopTests()
     const bool shouldStop = m_isTestRunning;
     m_testButton->setFocus(Qt::MouseFocusReason);
     if (shouldStop)
-        m_connectionTests.stop(m_probeNames);
+        m_connectionTests.stop(m_serviceIds);
     else
         startTests();
 }
@@ -225,7 +225,7 @@ void ConnectionPanel::refreshButton()
     const bool hasResults = m_isServiceUsed && !m_isTestRunning && !testCounts.isStale &&
                             testCounts.lastTestEndedAt.isValid();
     const bool isSignInLeft =
-        std::ranges::any_of(m_connectionTests.tests(m_probeNames), hasStoppedBeforeSignIn);
+        std::ranges::any_of(m_connectionTests.tests(m_serviceIds), hasStoppedBeforeSignIn);
     if (m_isTestRunning)
         m_testButton->setText(tr("Sto&p test"));
     else if (isSignInLeft)
@@ -270,17 +270,17 @@ CheckAction ConnectionPanel::issueAction(const Issue &issue)
 QList<CheckRow> ConnectionPanel::testRows()
 {
     QList<CheckRow> rows;
-    for (const ProbeReport &problem : mergedProblems(m_connectionTests.reports(m_probeNames))) {
+    for (const ProbeReport &problem : mergedProblems(m_connectionTests.reports(m_serviceIds))) {
         CheckRow row = problemRow(problem);
         row.id = u"problem%1"_s.arg(rows.size());
         row.actions = problemActions(problem);
         rows.append(row);
     }
-    const QList<ConnectionTest> tests = m_connectionTests.tests(m_probeNames);
+    const QList<ConnectionTest> tests = m_connectionTests.tests(m_serviceIds);
     rows += progressRows(tests);
     if (std::ranges::any_of(tests, hasStoppedBeforeSignIn))
         rows.append(stoppedBeforeSignInRow(
-            tests, !m_connectionTests.missingPasswordNames(m_probeNames).isEmpty()));
+            tests, !m_connectionTests.missingPasswordNames(m_serviceIds).isEmpty()));
     return rows.isEmpty() ? QList<CheckRow>{untestedRow()} : rows;
 }
 
@@ -311,7 +311,7 @@ CheckRow ConnectionPanel::untestedRow() const
     QString detail = tr("The test changes nothing on the server.");
     if (testCounts.targetCount == 0)
         detail = tr("Enter the server to test the connection.");
-    else if (!m_connectionTests.missingPasswordNames(m_probeNames).isEmpty())
+    else if (!m_connectionTests.missingPasswordNames(m_serviceIds).isEmpty())
         detail = Text::tr("Enter the password to test the connection.");
     else if (testCounts.isStale)
         detail = tr("The values have changed since the last test.");

@@ -20,8 +20,7 @@ class ConnectionPanel : public CheckPanel {
     Q_OBJECT
 
 public:
-    /// `probeNames` are the kinds of connection test to run, such as "hbase".
-    ConnectionPanel(PlanSession &session, QStringList probeNames);
+    ConnectionPanel(PlanSession &session, ServiceIds serviceIds);
 
     /// Lists the issues of the settings at or below `settingPathPrefixes`, such as "hosts".
     void setIssueSettings(const QStringList &settingPathPrefixes);
@@ -36,7 +35,7 @@ public:
     /// user starts a test.
     void showError(const QString &title, const QString &detail);
     void clearError();
-    ConnectionTestCounts counts() const { return m_connectionTests.counts(m_probeNames); }
+    ConnectionTestCounts counts() const { return m_connectionTests.counts(m_serviceIds); }
     /// Returns the status of the services that the panel tests.
     QList<ServiceStatus> services() const;
 
@@ -50,7 +49,7 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    ConnectionPanel(PlanSession &session, QStringList probeNames, QPushButton *testButton);
+    ConnectionPanel(PlanSession &session, ServiceIds serviceIds, QPushButton *testButton);
     void startOrStopTests();
     bool isUserTyping() const;
     void noteEdit();
@@ -67,7 +66,7 @@ private:
 
     PlanSession &m_session;
     ConnectionTests &m_connectionTests;
-    QStringList m_probeNames;
+    ServiceIds m_serviceIds;
     QStringList m_issueSettings;
     QPushButton *m_testButton;
     std::optional<CheckRow> m_errorRow;

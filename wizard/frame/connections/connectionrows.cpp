@@ -76,13 +76,13 @@ QList<CheckRow> uncheckedDatabaseRows(const QList<ConnectionTest> &tests)
     return {};
 }
 
-/// Returns the servers of the test `probe` for which `matches` returns true, as a short list.
-QString serverListText(const QList<ConnectionTest> &tests, const QString &probe,
+/// Returns the servers of the service `id` for which `matches` returns true, as a short list.
+QString serverListText(const QList<ConnectionTest> &tests, ServiceId id,
                        const std::function<bool(const ConnectionTest &)> &matches)
 {
     QStringList servers;
     for (const ConnectionTest &test : tests) {
-        if (test.task.probe == probe && matches(test))
+        if (test.task.service == id && matches(test))
             servers.append(test.task.target);
     }
     return joinNamesUpTo(servers, kMaxNamedServers);
@@ -139,12 +139,12 @@ QList<CheckRow> progressRows(const QList<ConnectionTest> &tests)
         return {};
     QList<CheckRow> rows = tests.size() == 1 ? confirmationRows(tests.first()) : QList<CheckRow>();
     const bool needsPassedRows = rows.isEmpty();
-    for (const Probe &probe : probeCatalog()) {
+    for (const Service &service : allServices()) {
         const auto addRow = [&](const QString &id, State state, const QString &title,
                                 bool (*matches)(const ConnectionTest &)) {
-            if (const QString servers = serverListText(tests, probe.name, matches);
+            if (const QString servers = serverListText(tests, service.id, matches);
                 !servers.isEmpty())
-                rows.append({probe.name + id, state, title.arg(probe.title), servers});
+                rows.append({service.name + id, state, title.arg(service.title()), servers});
         };
         if (needsPassedRows)
             addRow(u"Passed"_s, State::Passed, Text::tr("%1: test passed"),

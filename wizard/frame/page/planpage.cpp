@@ -164,9 +164,9 @@ Form *PlanPage::addForm()
     return m_form;
 }
 
-ConnectionPanel *PlanPage::addConnectionPanel(const QStringList &probeNames)
+ConnectionPanel *PlanPage::addConnectionPanel(ServiceIds services)
 {
-    m_connectionPanel = new ConnectionPanel(m_session, probeNames);
+    m_connectionPanel = new ConnectionPanel(m_session, services);
     connect(m_connectionPanel, &ConnectionPanel::fieldRequested, this, &PlanPage::focusField);
     m_bodyLayout->removeWidget(m_form);
     auto *columns = newLayout<QHBoxLayout>(nullptr, 4.0 / 3);

@@ -3,6 +3,7 @@
 /// \file
 /// Declares the base class of all wizard pages. The window (SetupWizard) creates the pages from
 /// its WindowContents, and controls them through this interface.
+#include "base/plan/serviceid.h"
 #include "frame/page/dialogs.h"
 #include "frame/session/plansession.h"
 #include "frame/steps/stepnames.h"
@@ -160,9 +161,9 @@ protected:
     /// Adds a form to body(). The form takes all remaining space, and focusField() looks for fields
     /// in it.
     Form *addForm();
-    /// Places the panel for the connection tests `probeNames` beside the form, which must be
+    /// Places the panel for the connection tests of `services` beside the form, which must be
     /// complete and the last widget of body().
-    ConnectionPanel *addConnectionPanel(const QStringList &probeNames);
+    ConnectionPanel *addConnectionPanel(ServiceIds services);
     /// Returns the status of a page with a connection panel. It has `summary` once all services of
     /// the panel are ready.
     StepStatus statusWithTests(const QString &summary) const;

@@ -12,8 +12,9 @@ namespace {
 /// because the button applies to one server.
 bool isSameProblem(const ProbeReport &a, const ProbeReport &b)
 {
-    return a.probe == b.probe && a.check == b.check && a.status == b.status && a.where == b.where &&
-           a.hint == b.hint && a.facts.fix == SuggestedFix::None && advisedMaxConnections(a) == 0;
+    return a.service == b.service && a.check == b.check && a.status == b.status &&
+           a.where == b.where && a.hint == b.hint && a.facts.fix == SuggestedFix::None &&
+           advisedMaxConnections(a) == 0;
 }
 
 /// Returns one report for the servers in `group`. Its summary is that of the first, and its hint

@@ -41,7 +41,7 @@ void addTestToCounts(ConnectionTestCounts &counts, const ConnectionTest &test, b
     const bool hasFailed = worstReportStatus == State::Error && !isStale;
     // Count the servers that still need a successful test with their current settings. Host name
     // lookups (the "hosts" test) are an exception: they count only if they have failed.
-    if (test.task.probe == kHostsProbeName ? hasFailed : isStale || !test.hasPassed())
+    if (test.task.service == ServiceId::Hosts ? hasFailed : isStale || !test.hasPassed())
         ++counts.untestedOrFailedCount;
     if (hasFailed)
         ++counts.failedCount;
@@ -105,7 +105,7 @@ ConnectionTests::ConnectionTests(PlanSession &session)
             qOverload<>(&QTimer::start));
     connect(&session, &PlanSession::planReplaced, this, [this] {
         discardAllRuns();
-        m_guardByTestKind.clear();
+        m_guardByService.clear();
     });
     connect(&session, &PlanSession::secretsChanged, this,
             &ConnectionTests::confirmAddressesOfNewPasswords);
@@ -120,13 +120,13 @@ void ConnectionTests::setTaskFactory(const ProbeTaskFactory &factory)
     emit changed();
 }
 
-QList<ConnectionTest> ConnectionTests::tests(const QStringList &probeNames) const
+QList<ConnectionTest> ConnectionTests::tests(ServiceIds services) const
 {
     QList<ConnectionTest> allTests;
-    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
-        const bool isStale = areResultsStale(probeName);
+    for (const ServiceId service : servicesWithServersToTest(services)) {
+        const bool isStale = areResultsStale(service);
         for (ConnectionTest test :
-             isStale ? cachedTestsByKind().value(probeName) : latestTests(probeName)) {
+             isStale ? cachedTestsByService().value(service) : latestTests(service)) {
             test.isStale = isStale;
             allTests.append(test);
         }
@@ -134,16 +134,16 @@ QList<ConnectionTest> ConnectionTests::tests(const QStringList &probeNames) cons
     return allTests;
 }
 
-ConnectionTestCounts ConnectionTests::counts(const QStringList &probeNames) const
+ConnectionTestCounts ConnectionTests::counts(ServiceIds services) const
 {
     ConnectionTestCounts counts;
-    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
-        const bool isStale = areResultsStale(probeName);
-        const QList<ConnectionTest> testsOfThisKind = latestTests(probeName);
-        for (const ConnectionTest &test : testsOfThisKind)
+    for (const ServiceId service : servicesWithServersToTest(services)) {
+        const bool isStale = areResultsStale(service);
+        const QList<ConnectionTest> testsOfService = latestTests(service);
+        for (const ConnectionTest &test : testsOfService)
             addTestToCounts(counts, test, isStale);
-        const auto run = m_latestRunByTestKind.find(probeName);
-        if (run == m_latestRunByTestKind.end() || !run->second.endedAt.isValid())
+        const auto run = m_latestRunByService.find(service);
+        if (run == m_latestRunByService.end() || !run->second.endedAt.isValid())
             continue;
         if (!counts.lastTestEndedAt.isValid() || counts.lastTestEndedAt < run->second.endedAt)
             counts.lastTestEndedAt = run->second.endedAt;
@@ -151,10 +151,10 @@ ConnectionTestCounts ConnectionTests::counts(const QStringList &probeNames) cons
     return counts;
 }
 
-QList<ProbeReport> ConnectionTests::reports(const QStringList &probeNames) const
+QList<ProbeReport> ConnectionTests::reports(ServiceIds services) const
 {
     QList<ProbeReport> reports;
-    for (const ConnectionTest &test : tests(probeNames)) {
+    for (const ConnectionTest &test : tests(services)) {
         for (const ProbeReport &report : test.reports) {
             if (isFailureOrWarning(report) || test.state == ConnectionTestState::Done)
                 reports.append(report);
@@ -163,97 +163,95 @@ QList<ProbeReport> ConnectionTests::reports(const QStringList &probeNames) const
     return reports;
 }
 
-Readiness ConnectionTests::readiness(const PackInspectionResults &packs,
-                                     const QStringList &probeNames) const
+Readiness ConnectionTests::readiness(const PackInspectionResults &packs, ServiceIds services) const
 {
     TestResults results;
-    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
-        const ConnectionTestCounts progress = counts({probeName});
-        QList<ProbeReport> known = reports({probeName});
+    for (const ServiceId service : servicesWithServersToTest(services)) {
+        const ConnectionTestCounts progress = counts(service);
+        QList<ProbeReport> known = reports(service);
         // A test that has not reached its end proves only its failures.
         if (progress.runningCount + progress.stoppedCount > 0)
             known.removeIf([](const ProbeReport &report) { return report.status != State::Error; });
-        results.insert(probeName, {known, progress.lastTestEndedAt});
+        results.insert(service, {known, progress.lastTestEndedAt});
     }
     return assessReadiness(input(), packs, results);
 }
 
-QStringList ConnectionTests::missingPasswordNames(const QStringList &probeNames) const
+QStringList ConnectionTests::missingPasswordNames(ServiceIds services) const
 {
     QStringList passwordNames;
-    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
-        if (const QString passwordName = firstMissingPasswordName(probeName, input());
+    for (const ServiceId service : servicesWithServersToTest(services)) {
+        if (const QString passwordName = firstMissingPasswordName(service, input());
             !passwordName.isEmpty())
             passwordNames.append(passwordName);
     }
     return passwordNames;
 }
 
-bool ConnectionTests::maySignInByItself(const QString &probeName) const
+bool ConnectionTests::maySignInByItself(ServiceId service) const
 {
-    return m_guardByTestKind.value(probeName).allows(plannedSignIns(probeName, input()));
+    return m_guardByService.value(service).allows(plannedSignIns(service, input()));
 }
 
-void ConnectionTests::start(const QStringList &probeNames)
+void ConnectionTests::start(ServiceIds services)
 {
     // Discard the cached list of servers, so that the tests start from the current settings.
     invalidateTestCache();
-    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
-        if (!awaitsPassword(probeName))
-            startUnlessRunning(probeName, true);
+    for (const ServiceId service : servicesWithServersToTest(services)) {
+        if (!awaitsPassword(service))
+            startUnlessRunning(service, true);
     }
     emit changed();
 }
 
-void ConnectionTests::startUntested(const QStringList &probeNames)
+void ConnectionTests::startUntested(ServiceIds services)
 {
-    startByItself(probeNames,
-                  [this](const QString &name) { return !m_latestRunByTestKind.contains(name); });
+    startByItself(services, [this](ServiceId id) { return !m_latestRunByService.contains(id); });
 }
 
 void ConnectionTests::startOutdated()
 {
-    startByItself({}, [this](const QString &name) { return isOutdated(name); });
+    startByItself(kAllServices, [this](ServiceId id) { return isOutdated(id); });
 }
 
 void ConnectionTests::startMissing()
 {
-    startByItself({}, [this](const QString &name) {
-        return counts({name}).untestedOrFailedCount > 0 && !wasPasswordRefused(name) &&
-               !awaitsPassword(name);
+    startByItself(kAllServices, [this](ServiceId id) {
+        return counts(id).untestedOrFailedCount > 0 && !wasPasswordRefused(id) &&
+               !awaitsPassword(id);
     });
 }
 
 void ConnectionTests::repeat()
 {
-    startByItself({}, [this](const QString &name) {
-        return m_latestRunByTestKind.contains(name)
-                   ? !wasPasswordRefused(name)
-                   : counts({name}).untestedOrFailedCount > 0 && !awaitsPassword(name);
+    startByItself(kAllServices, [this](ServiceId id) {
+        return m_latestRunByService.contains(id)
+                   ? !wasPasswordRefused(id)
+                   : counts(id).untestedOrFailedCount > 0 && !awaitsPassword(id);
     });
 }
 
-void ConnectionTests::renew(const QStringList &probeNames)
+void ConnectionTests::renew(ServiceIds services)
 {
     invalidateTestCache();
-    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
-        m_latestRunByTestKind[probeName].cancel();
-        m_latestRunByTestKind.erase(probeName);
-        startUnlessRunning(probeName, false);
+    for (const ServiceId service : servicesWithServersToTest(services)) {
+        m_latestRunByService[service].cancel();
+        m_latestRunByService.erase(service);
+        startUnlessRunning(service, false);
     }
     emit changed();
 }
 
-void ConnectionTests::stop(const QStringList &probeNames)
+void ConnectionTests::stop(ServiceIds services)
 {
-    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
-        const auto found = m_latestRunByTestKind.find(probeName);
-        if (found == m_latestRunByTestKind.end())
+    for (const ServiceId service : servicesWithServersToTest(services)) {
+        const auto found = m_latestRunByService.find(service);
+        if (found == m_latestRunByService.end())
             continue;
         ConnectionTestRun &run = found->second;
         run.cancel();
         for (qsizetype i = 0; i < run.tests.size(); ++i)
-            endTest(probeName, i, ConnectionTestState::Stopped);
+            endTest(service, i, ConnectionTestState::Stopped);
     }
     emit changed();
 }
@@ -266,27 +264,27 @@ void ConnectionTests::confirmAddressesOfNewPasswords()
     previous.secrets = std::exchange(m_knownSecrets, current.secrets);
     if (std::ranges::is_permutation(previous.secrets.values(), current.secrets.values()))
         return; // The passwords have only got other names, because a connection was removed.
-    for (const Probe &probe : probeCatalog()) {
-        const QList<PlannedSignIn> previousSignIns = plannedSignIns(probe.name, previous);
-        const QList<PlannedSignIn> signIns = plannedSignIns(probe.name, current);
+    for (const Service &service : allServices()) {
+        const QList<PlannedSignIn> previousSignIns = plannedSignIns(service.id, previous);
+        const QList<PlannedSignIn> signIns = plannedSignIns(service.id, current);
         for (const PlannedSignIn &signIn : signIns) {
             if (!signIn.password.isEmpty() && !previousSignIns.contains(signIn))
-                m_guardByTestKind[probe.name].confirmAddress(signIn);
+                m_guardByService[service.id].confirmAddress(signIn);
         }
     }
 }
 
-void ConnectionTests::startByItself(const QStringList &probeNames,
-                                    const std::function<bool(const QString &)> &isDue)
+void ConnectionTests::startByItself(ServiceIds services,
+                                    const std::function<bool(ServiceId)> &isDue)
 {
     if (!m_areTestsAutomatic)
         return;
     // An edit that is still waiting for its changed() signal gets that signal now.
     bool hasChanged = m_testListRebuildTimer.isActive();
     invalidateTestCache();
-    for (const QString &probeName : testKindsWithServersToTest(probeNames)) {
-        if (isDue(probeName)) {
-            startUnlessRunning(probeName, false);
+    for (const ServiceId service : servicesWithServersToTest(services)) {
+        if (isDue(service)) {
+            startUnlessRunning(service, false);
             hasChanged = true;
         }
     }
@@ -296,60 +294,59 @@ void ConnectionTests::startByItself(const QStringList &probeNames,
 
 /// Starts a test unless the same one is running. `isRequested` is true if the user has asked for
 /// it.
-void ConnectionTests::startUnlessRunning(const QString &probeName, bool isRequested)
+void ConnectionTests::startUnlessRunning(ServiceId service, bool isRequested)
 {
     const ProbeInput current = input();
-    const bool signsIn = firstMissingPasswordName(probeName, current).isEmpty() &&
-                         (isRequested || maySignInByItself(probeName));
-    const auto found = m_latestRunByTestKind.find(probeName);
-    if (found == m_latestRunByTestKind.end() || !found->second.isRunning())
-        return startTestsOfKind(probeName, signsIn);
+    const bool signsIn = firstMissingPasswordName(service, current).isEmpty() &&
+                         (isRequested || maySignInByItself(service));
+    const auto found = m_latestRunByService.find(service);
+    if (found == m_latestRunByService.end() || !found->second.isRunning())
+        return startTestsOfService(service, signsIn);
     ConnectionTestRun &run = found->second;
-    const ProbeScope scope = probeScope(probeName, current);
-    const bool hasSameDrivers = probeName != kDatabaseProbeName || run.drivers == driverChoice();
+    const ProbeScope scope = probeScope(service, current);
+    const bool hasSameDrivers = service != ServiceId::Databases || run.drivers == driverChoice();
     if (run.scope == scope && hasSameDrivers && !(signsIn && run.stopsBeforeSignIn()))
         return;
     // The server may be about to refuse these passwords, so the running test ends first.
     if (!isRequested && signsIn && !run.signIns.isEmpty() && run.scope.secrets == scope.secrets)
         run.nextScope = scope;
     else
-        startTestsOfKind(probeName, signsIn);
+        startTestsOfService(service, signsIn);
 }
 
 /// Returns whether a test has run with other settings, or without a sign-in that it may do now.
-bool ConnectionTests::isOutdated(const QString &probeName) const
+bool ConnectionTests::isOutdated(ServiceId service) const
 {
-    const auto run = m_latestRunByTestKind.find(probeName);
-    return run != m_latestRunByTestKind.end() &&
-           (areResultsStale(probeName) ||
-            (run->second.stopsBeforeSignIn() && maySignInByItself(probeName) &&
-             missingPasswordNames({probeName}).isEmpty()));
+    const auto run = m_latestRunByService.find(service);
+    return run != m_latestRunByService.end() &&
+           (areResultsStale(service) ||
+            (run->second.stopsBeforeSignIn() && maySignInByItself(service) &&
+             missingPasswordNames(service).isEmpty()));
 }
 
 /// Returns whether a test has never run, and lacks a password.
-bool ConnectionTests::awaitsPassword(const QString &probeName) const
+bool ConnectionTests::awaitsPassword(ServiceId service) const
 {
-    return !m_latestRunByTestKind.contains(probeName) &&
-           !missingPasswordNames({probeName}).isEmpty();
+    return !m_latestRunByService.contains(service) && !missingPasswordNames(service).isEmpty();
 }
 
 /// Starts the tests that use the password, unless they have already run with the current values.
 void ConnectionTests::testEnteredPassword(const QString &passwordName)
 {
-    startByItself({}, [&](const QString &name) {
-        return probeScope(name, input()).secrets.contains(passwordName) && !awaitsPassword(name) &&
-               (!m_latestRunByTestKind.contains(name) || isOutdated(name));
+    startByItself(kAllServices, [&](ServiceId id) {
+        return probeScope(id, input()).secrets.contains(passwordName) && !awaitsPassword(id) &&
+               (!m_latestRunByService.contains(id) || isOutdated(id));
     });
 }
 
 /// Tests the databases again if only the drivers have changed, for example after a download.
 void ConnectionTests::testChangedDrivers()
 {
-    const QString name = kDatabaseProbeName;
-    const auto run = m_latestRunByTestKind.find(name);
-    if (run != m_latestRunByTestKind.end() && run->second.drivers != driverChoice() &&
-        !areResultsStale(name) && !wasPasswordRefused(name))
-        startByItself({name}, [](const QString &) { return true; });
+    const ServiceId id = ServiceId::Databases;
+    const auto run = m_latestRunByService.find(id);
+    if (run != m_latestRunByService.end() && run->second.drivers != driverChoice() &&
+        !areResultsStale(id) && !wasPasswordRefused(id))
+        startByItself(id, [](ServiceId) { return true; });
 }
 
 QStringList ConnectionTests::driverChoice() const
@@ -362,9 +359,9 @@ QStringList ConnectionTests::driverChoice() const
 }
 
 /// Returns whether the sign-in has failed with the current settings.
-bool ConnectionTests::wasPasswordRefused(const QString &probeName) const
+bool ConnectionTests::wasPasswordRefused(ServiceId service) const
 {
-    return std::ranges::any_of(reports({probeName}), isRefusal);
+    return std::ranges::any_of(reports(service), isRefusal);
 }
 
 /// Passes the failures and warnings to the session, which counts them with all other
@@ -375,7 +372,7 @@ void ConnectionTests::reportIssuesToSession()
     for (const ProbeReport &report : mergedProblems(reports())) {
         const Fix suggestedPlanFix = fixSuggestedByDatabaseTest(report.facts.fix, report.target);
         issues.append(
-            {.id = u"test."_s + report.probe,
+            {.id = u"test."_s + serviceWithId(report.service).name,
              .severity = report.status == State::Error ? Severity::Error : Severity::Warning,
              .where = report.where,
              .message = report.summary,
@@ -392,9 +389,9 @@ void ConnectionTests::invalidateTestCache()
 
 void ConnectionTests::discardAllRuns()
 {
-    for (auto &[probeName, run] : m_latestRunByTestKind)
+    for (auto &[service, run] : m_latestRunByService)
         run.cancel();
-    m_latestRunByTestKind.clear();
+    m_latestRunByService.clear();
     invalidateTestCache();
 }
 
@@ -404,60 +401,52 @@ ProbeInput ConnectionTests::input() const
     return {deployment.plan, deployment.profile, deployment.secrets};
 }
 
-const QMap<QString, QList<ConnectionTest>> &ConnectionTests::cachedTestsByKind() const
+const QMap<ServiceId, QList<ConnectionTest>> &ConnectionTests::cachedTestsByService() const
 {
     if (!m_isTestCacheValid) {
-        m_cachedTestsByKind.clear();
-        m_testKindsInDisplayOrder.clear();
+        m_cachedTestsByService.clear();
         for (const ProbeTask &task : m_taskFactory(input())) {
-            if (!m_testKindsInDisplayOrder.contains(task.probe))
-                m_testKindsInDisplayOrder.append(task.probe);
-            m_cachedTestsByKind[task.probe].append(
+            m_cachedTestsByService[task.service].append(
                 {task, ConnectionTestState::Untested, false, {}});
         }
         m_isTestCacheValid = true;
     }
-    return m_cachedTestsByKind;
+    return m_cachedTestsByService;
 }
 
-QList<ConnectionTest> ConnectionTests::latestTests(const QString &probeName) const
+QList<ConnectionTest> ConnectionTests::latestTests(ServiceId service) const
 {
-    const auto run = m_latestRunByTestKind.find(probeName);
-    return run == m_latestRunByTestKind.end() ? cachedTestsByKind().value(probeName)
-                                              : run->second.tests;
+    const auto run = m_latestRunByService.find(service);
+    return run == m_latestRunByService.end() ? cachedTestsByService().value(service)
+                                             : run->second.tests;
 }
 
-/// Returns whether the user has changed the tested settings since the test last ran. `probeName` is
-/// the kind of connection test, such as "hbase".
-bool ConnectionTests::areResultsStale(const QString &probeName) const
+/// Returns whether the user has changed the tested settings since the test last ran.
+bool ConnectionTests::areResultsStale(ServiceId service) const
 {
-    const auto run = m_latestRunByTestKind.find(probeName);
-    return run != m_latestRunByTestKind.end() &&
-           run->second.scope != probeScope(probeName, input());
+    const auto run = m_latestRunByService.find(service);
+    return run != m_latestRunByService.end() && run->second.scope != probeScope(service, input());
 }
 
-/// Returns the kinds of connection test, such as "hbase", that have at least one server or host
-/// name to test. If `probeNames` is not empty, only the kinds in that list are considered.
-QStringList ConnectionTests::testKindsWithServersToTest(const QStringList &probeNames) const
+/// Returns those of `services` that have a server to test, in the order in which they are shown.
+QList<ServiceId> ConnectionTests::servicesWithServersToTest(ServiceIds services) const
 {
-    cachedTestsByKind();
-    QStringList names = m_testKindsInDisplayOrder;
-    if (!probeNames.isEmpty())
-        names.removeIf([&probeNames](const QString &name) { return !probeNames.contains(name); });
-    return names;
+    QList<ServiceId> ids = cachedTestsByService().keys();
+    ids.removeIf([services](ServiceId id) { return !services.testFlag(id); });
+    return ids;
 }
 
-void ConnectionTests::startTestsOfKind(const QString &probeName, bool signsIn)
+void ConnectionTests::startTestsOfService(ServiceId service, bool signsIn)
 {
-    ConnectionTestRun &run = m_latestRunByTestKind[probeName];
+    ConnectionTestRun &run = m_latestRunByService[service];
     run.cancel();
     run = {};
-    run.scope = probeScope(probeName, input());
-    if (probeName == kDatabaseProbeName)
+    run.scope = probeScope(service, input());
+    if (service == ServiceId::Databases)
         run.drivers = driverChoice();
-    run.tests = cachedTestsByKind().value(probeName);
-    SignInGuard &guard = m_guardByTestKind[probeName];
-    const QList<PlannedSignIn> signIns = plannedSignIns(probeName, input());
+    run.tests = cachedTestsByService().value(service);
+    SignInGuard &guard = m_guardByService[service];
+    const QList<PlannedSignIn> signIns = plannedSignIns(service, input());
     if (signsIn)
         run.signIns = signIns;
     for (const PlannedSignIn &signIn : std::as_const(run.signIns))
@@ -466,36 +455,36 @@ void ConnectionTests::startTestsOfKind(const QString &probeName, bool signsIn)
         ConnectionTest &test = run.tests[i];
         test.state = ConnectionTestState::Running;
         test.stopsBeforeSignIn = !signsIn;
-        watchTest(probeName, i,
+        watchTest(service, i,
                   m_runner.start(signsIn ? test.task : guard.withoutSignIn(test.task, signIns)));
     }
 }
 
-void ConnectionTests::watchTest(const QString &probeName, qsizetype index,
+void ConnectionTests::watchTest(ServiceId service, qsizetype index,
                                 const QFuture<ProbeReport> &future)
 {
-    ConnectionTestRun &run = m_latestRunByTestKind[probeName];
+    ConnectionTestRun &run = m_latestRunByService[service];
     run.watchers.push_back(std::make_unique<QFutureWatcher<ProbeReport>>());
     QFutureWatcher<ProbeReport> *watcher = run.watchers.back().get();
     connect(watcher, &QFutureWatcherBase::resultReadyAt, this,
-            [this, watcher, probeName, index](int resultIndex) {
-                addReport(probeName, index, watcher->resultAt(resultIndex));
+            [this, watcher, service, index](int resultIndex) {
+                addReport(service, index, watcher->resultAt(resultIndex));
             });
-    connect(watcher, &QFutureWatcherBase::finished, this, [this, probeName, index] {
-        endTest(probeName, index, ConnectionTestState::Done);
+    connect(watcher, &QFutureWatcherBase::finished, this, [this, service, index] {
+        endTest(service, index, ConnectionTestState::Done);
         scheduleChangedSignal();
     });
     watcher->setFuture(future);
 }
 
-void ConnectionTests::addReport(const QString &probeName, qsizetype index, ProbeReport report)
+void ConnectionTests::addReport(ServiceId service, qsizetype index, ProbeReport report)
 {
     // Databases that an administrator must create are just as "not ready" as other missing ones.
     if (report.facts.fix == SuggestedFix::RunSql)
         report.status = State::Warning;
-    ConnectionTestRun &run = m_latestRunByTestKind[probeName];
+    ConnectionTestRun &run = m_latestRunByService[service];
     if (!run.signIns.isEmpty())
-        m_guardByTestKind[probeName].recordReport(run.signIns, report);
+        m_guardByService[service].recordReport(run.signIns, report);
     run.tests[index].reports.append(report);
     scheduleChangedSignal();
 }
@@ -508,9 +497,9 @@ void ConnectionTests::scheduleChangedSignal()
         m_changedSignalThrottleTimer.start();
 }
 
-void ConnectionTests::endTest(const QString &probeName, qsizetype index, ConnectionTestState state)
+void ConnectionTests::endTest(ServiceId service, qsizetype index, ConnectionTestState state)
 {
-    ConnectionTestRun &run = m_latestRunByTestKind[probeName];
+    ConnectionTestRun &run = m_latestRunByService[service];
     if (run.tests[index].state != ConnectionTestState::Running)
         return;
     run.tests[index].state = state;
@@ -522,13 +511,13 @@ void ConnectionTests::endTest(const QString &probeName, qsizetype index, Connect
     QList<ProbeReport> allReports;
     for (const ConnectionTest &test : std::as_const(run.tests))
         allReports += test.reports;
-    m_guardByTestKind[probeName].recordEndOfTest(run.signIns, allReports);
+    m_guardByService[service].recordEndOfTest(run.signIns, allReports);
     if (!run.nextScope)
         return;
     // The call is queued, because it deletes the watcher whose signal is being handled.
-    const auto startNextRun = [this, probeName, scope = *run.nextScope] {
-        startByItself({probeName}, [&](const QString &name) {
-            return probeScope(name, input()) == scope && !wasPasswordRefused(name);
+    const auto startNextRun = [this, service, scope = *run.nextScope] {
+        startByItself(service, [&](ServiceId id) {
+            return probeScope(id, input()) == scope && !wasPasswordRefused(id);
         });
     };
     QMetaObject::invokeMethod(this, startNextRun, Qt::QueuedConnection);

@@ -66,8 +66,7 @@ struct ConnectionTestCounts {
 /// start() always signs in. A test that starts in any other way asks its SignInGuard, and stops
 /// before the sign-in if the address has changed or the password was refused.
 ///
-/// The tests run in worker threads, so no function blocks. Many member functions take a list of
-/// names, such as "hbase", that selects the kinds of test. An empty list selects all kinds.
+/// The tests run in worker threads, so no function blocks.
 class ConnectionTests : public QObject {
     Q_OBJECT
 
@@ -84,25 +83,25 @@ public:
     ///
     /// The list is built from the plan, and is updated shortly after each edit. If the tested
     /// settings have changed, the servers are listed as untested and without their reports.
-    QList<ConnectionTest> tests(const QStringList &probeNames = {}) const;
-    ConnectionTestCounts counts(const QStringList &probeNames = {}) const;
+    QList<ConnectionTest> tests(ServiceIds services = kAllServices) const;
+    ConnectionTestCounts counts(ServiceIds services = kAllServices) const;
     /// Returns the test results that are still valid for the current settings. For an unfinished
     /// test, the successful steps are left out, so that the test does not look as if it had passed.
-    QList<ProbeReport> reports(const QStringList &probeNames = {}) const;
+    QList<ProbeReport> reports(ServiceIds services = kAllServices) const;
     /// Returns what reports() and the jars of `packs` say about the start of the nodes. The
-    /// services of other tests than `probeNames` count as not tested.
+    /// other services count as not tested.
     Readiness readiness(const PackInspectionResults &packs,
-                        const QStringList &probeNames = {}) const;
+                        ServiceIds services = kAllServices) const;
     /// Returns the names of the passwords (see plan/secrets.h) that the user must still enter.
-    QStringList missingPasswordNames(const QStringList &probeNames = {}) const;
-    /// Returns whether the passwords of the test `probeName` may be sent without a request.
-    bool maySignInByItself(const QString &probeName) const;
+    QStringList missingPasswordNames(ServiceIds services = kAllServices) const;
+    /// Returns whether the passwords of `service` may be sent without a request.
+    bool maySignInByItself(ServiceId service) const;
 
-    /// Starts the connection tests named in `probeNames` at the user's request. Skips a test that
+    /// Starts the connection tests of `services` at the user's request. Skips a test that
     /// is already running with the current settings, or that lacks its password and has never run.
-    void start(const QStringList &probeNames = {});
-    /// Starts the tests named in `probeNames` that have never run, even without their passwords.
-    void startUntested(const QStringList &probeNames);
+    void start(ServiceIds services = kAllServices);
+    /// Starts the tests of `services` that have never run, even without their passwords.
+    void startUntested(ServiceIds services);
     /// Repeats the tests whose settings have changed since they ran.
     void startOutdated();
     /// Starts the tests that have not passed with the current settings. Skips a test whose password
@@ -110,14 +109,14 @@ public:
     void startMissing();
     /// Does the same as startMissing(), but also repeats the tests that have passed.
     void repeat();
-    /// Discards the results of the tests named in `probeNames`, and starts them again even if they
+    /// Discards the results of the tests of `services`, and starts them again even if they
     /// are running. Call this after changing a server, for example after creating its databases.
-    void renew(const QStringList &probeNames);
+    void renew(ServiceIds services);
     /// Lets only start() and renew() start a test, so that no server is contacted without a
     /// request.
     void disableAutomaticTests() { m_areTestsAutomatic = false; }
     /// Stops the tests immediately and keeps the results received so far.
-    void stop(const QStringList &probeNames = {});
+    void stop(ServiceIds services = kAllServices);
 
 signals:
     /// Emitted when a test starts, ends or reports a result, or when the list of servers to test
@@ -125,7 +124,7 @@ signals:
     void changed();
 
 private:
-    /// The state and results of one kind of connection test, such as the test of all HBase servers.
+    /// The state and results of one service's test, such as that of all HBase servers.
     struct ConnectionTestRun {
         ProbeScope scope;
         QList<PlannedSignIn> signIns; ///< Empty if the run sends no password.
@@ -142,45 +141,42 @@ private:
     };
 
     void confirmAddressesOfNewPasswords();
-    /// Starts the tests among `probeNames` for which `isDue` is true, unless that is disabled.
-    void startByItself(const QStringList &probeNames,
-                       const std::function<bool(const QString &probeName)> &isDue);
-    void startUnlessRunning(const QString &probeName, bool isRequested);
-    bool isOutdated(const QString &probeName) const;
-    bool awaitsPassword(const QString &probeName) const;
+    /// Starts the tests of `services` for which `isDue` is true, unless that is disabled.
+    void startByItself(ServiceIds services, const std::function<bool(ServiceId service)> &isDue);
+    void startUnlessRunning(ServiceId service, bool isRequested);
+    bool isOutdated(ServiceId service) const;
+    bool awaitsPassword(ServiceId service) const;
     void testEnteredPassword(const QString &passwordName);
     void testChangedDrivers();
     /// Returns the driver classes of the plan, and the paths of the jars that the nodes will load.
     QStringList driverChoice() const;
-    bool wasPasswordRefused(const QString &probeName) const;
+    bool wasPasswordRefused(ServiceId service) const;
     void reportIssuesToSession();
     void invalidateTestCache();
     void discardAllRuns();
     ProbeInput input() const;
-    const QMap<QString, QList<ConnectionTest>> &cachedTestsByKind() const;
-    QList<ConnectionTest> latestTests(const QString &probeName) const;
-    bool areResultsStale(const QString &probeName) const;
-    QStringList testKindsWithServersToTest(const QStringList &probeNames) const;
-    void startTestsOfKind(const QString &probeName, bool signsIn);
-    void watchTest(const QString &probeName, qsizetype index, const QFuture<ProbeReport> &future);
-    void addReport(const QString &probeName, qsizetype index, ProbeReport report);
+    const QMap<ServiceId, QList<ConnectionTest>> &cachedTestsByService() const;
+    QList<ConnectionTest> latestTests(ServiceId service) const;
+    bool areResultsStale(ServiceId service) const;
+    QList<ServiceId> servicesWithServersToTest(ServiceIds services) const;
+    void startTestsOfService(ServiceId service, bool signsIn);
+    void watchTest(ServiceId service, qsizetype index, const QFuture<ProbeReport> &future);
+    void addReport(ServiceId service, qsizetype index, ProbeReport report);
     void scheduleChangedSignal();
-    void endTest(const QString &probeName, qsizetype index, ConnectionTestState state);
+    void endTest(ServiceId service, qsizetype index, ConnectionTestState state);
 
     PlanSession &m_session;
     ProbeTaskFactory m_taskFactory;
     bool m_areTestsAutomatic = true;
-    QMap<QString, SignInGuard> m_guardByTestKind;
+    QMap<ServiceId, SignInGuard> m_guardByService;
     Secrets m_knownSecrets; ///< The passwords of the session before their latest change.
-    /// A cache of the servers to test, keyed by the kind of test, such as "hbase".
-    mutable QMap<QString, QList<ConnectionTest>> m_cachedTestsByKind;
-    /// The kinds of connection test, such as "hbase", in display order.
-    mutable QStringList m_testKindsInDisplayOrder;
+    /// A cache of the servers to test.
+    mutable QMap<ServiceId, QList<ConnectionTest>> m_cachedTestsByService;
     mutable bool m_isTestCacheValid = false;
     QTimer m_changedSignalThrottleTimer;
     QTimer m_testListRebuildTimer;
     ProbeRunner m_runner; ///< The runner's destructor cancels the tests that are still running.
-    std::map<QString, ConnectionTestRun> m_latestRunByTestKind;
+    std::map<ServiceId, ConnectionTestRun> m_latestRunByService;
 };
 
 } // namespace das

@@ -14,19 +14,6 @@ namespace das {
 
 namespace {
 
-struct KnownService {
-    ReadinessRow::Subject subject;
-    QLatin1StringView probeName;
-    QLatin1StringView cardId;
-};
-
-constexpr KnownService kKnownServices[]{
-    {ReadinessRow::Subject::Databases, kDatabaseProbeName, kDatabaseCardId},
-    {ReadinessRow::Subject::ZooKeeper, kZooKeeperProbeName, kZooKeeperCardId},
-    {ReadinessRow::Subject::HBase, kHBaseProbeName, kHBaseCardId},
-    {ReadinessRow::Subject::Hdfs, kHdfsProbeName, kHdfsCardId},
-    {ReadinessRow::Subject::Subversion, kSvnProbeName, kSubversionCardId}};
-
 /// Returns a number that is the higher, the more `state` needs the user's attention.
 qsizetype urgencyOfState(State state)
 {
@@ -50,15 +37,6 @@ DatabaseConnection connectionToServer(const ClusterPlan &plan, const ReadinessRo
             return connection;
     }
     return plan.connection();
-}
-
-/// Returns the names of the jars that the nodes would lack.
-QStringList namesOfLackingJars(const PlanSession &session, const Readiness &readiness)
-{
-    const auto jars =
-        std::ranges::find(readiness.rows, ReadinessRow::Subject::Jars, &ReadinessRow::subject);
-    return jars == readiness.rows.end() || !reportsMissingJars(session) ? QStringList()
-                                                                        : jars->names;
 }
 
 StepStatus statusOfService(const ReadinessRow &service, const ConnectionTestCounts &counts,
@@ -91,28 +69,27 @@ bool reportsMissingJars(const PlanSession &session)
            (packs.source || !packs.homes.isEmpty());
 }
 
-QList<ServiceStatus> serviceStatuses(const PlanSession &session, const QStringList &probeNames)
+QList<ServiceStatus> serviceStatuses(const PlanSession &session, ServiceIds ids)
 {
     const ConnectionTests &tests = session.connectionTests();
-    const Readiness readiness = tests.readiness(session.packs(), probeNames);
-    const QStringList missingJars = namesOfLackingJars(session, readiness);
+    const Readiness readiness = tests.readiness(session.packs(), ids);
+    const QStringList missingJars =
+        reportsMissingJars(session) ? readiness.missingJarNames() : QStringList();
     QList<ServiceStatus> services;
     for (const ReadinessRow &row : readiness.rows) {
-        const auto *known = std::ranges::find(kKnownServices, row.subject, &KnownService::subject);
-        if (known == std::end(kKnownServices) ||
-            (!probeNames.isEmpty() && !probeNames.contains(known->probeName)))
+        if (!row.isAbout(ids) || row.service->cardId.isEmpty())
             continue;
-        QString cardId = known->cardId;
+        QString cardId = row.service->cardId;
         qsizetype jarCount = 0;
-        if (row.subject == ReadinessRow::Subject::Databases) {
+        if (row.isAbout(ServiceId::Databases)) {
             const DatabaseConnection connection = connectionToServer(session.plan(), row);
             cardId = databaseCardId(session.plan(), connection.name);
             jarCount = std::ranges::count(missingJars, connection.type, databaseTypeOfJar);
-        } else if (row.subject == ReadinessRow::Subject::Subversion) {
+        } else if (row.isAbout(ServiceId::Subversion)) {
             jarCount = std::ranges::count(missingJars, nullptr, databaseTypeOfJar);
         }
         services.append(
-            {row, cardId, statusOfService(row, tests.counts({known->probeName}), jarCount)});
+            {row, cardId, statusOfService(row, tests.counts(row.service->id), jarCount)});
     }
     return services;
 }

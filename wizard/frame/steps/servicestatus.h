@@ -23,10 +23,8 @@ struct ServiceStatus {
 /// known to be missing before the product pack or a folder has been inspected.
 bool reportsMissingJars(const PlanSession &session);
 
-/// Returns the status of each service that the connection tests `probeNames` examine. An empty list
-/// selects all services.
-QList<ServiceStatus> serviceStatuses(const PlanSession &session,
-                                     const QStringList &probeNames = {});
+/// Returns the status of each of the services `ids` that has a card in the drawing.
+QList<ServiceStatus> serviceStatuses(const PlanSession &session, ServiceIds ids = kAllServices);
 
 /// Returns the number of databases of `services` that are missing, or lack their tables.
 int unpreparedDatabaseCount(const QList<ServiceStatus> &services);

@@ -30,7 +30,7 @@ bool haveSameHostSettings(const ClusterPlan &first, const ClusterPlan &second)
 
 QList<PlannedSignIn> databaseSignInsOfSession(const PlanSession &session)
 {
-    return plannedSignIns(kDatabaseProbeName,
+    return plannedSignIns(ServiceId::Databases,
                           {session.plan(), session.profile(), session.secrets()});
 }
 

@@ -146,10 +146,10 @@ void SshDeployTarget::refresh()
     const ConnectionTests &tests = session().connectionTests();
     if (!m_nodeCheck.needsDryRun() || !reasonImpossible().isEmpty() || blockingError() != nullptr ||
         !session().clusterKeys().reasonNotReady().isEmpty() ||
-        tests.counts({kDatabaseProbeName}).runningCount > 0)
+        tests.counts(ServiceId::Databases).runningCount > 0)
         return;
     RolloutOptions options = createOptions();
-    options.withholdsPasswords = !tests.maySignInByItself(kDatabaseProbeName);
+    options.withholdsPasswords = !tests.maySignInByItself(ServiceId::Databases);
     m_nodeCheck.startDryRun(createRequest(DeploymentKind::DryRun), options);
 }
 
@@ -376,7 +376,7 @@ void SshDeployTarget::finish(const DeploymentResult &deployment)
     if (createsDatabases() &&
         std::ranges::count(tests.readiness(packs()).rows, ReadinessRow::Action::CreateDatabases,
                            &ReadinessRow::action) > 0)
-        tests.renew({kDatabaseProbeName});
+        tests.renew(ServiceId::Databases);
     if (deployment.status == NotWorking || deployment.outcome.isComplete())
         return finishCompleted(deployment);
 

@@ -103,11 +103,10 @@ void PasswordChange::accept()
         m_displaced = {name, secrets.contains(name) ? std::optional(secrets[name]) : std::nullopt};
     m_session.setSecret(name, m_passwordField->text());
     ConnectionTests &tests = m_session.connectionTests();
-    if (const QStringList missing = tests.missingPasswordNames(connectionTestNames());
-        !missing.isEmpty())
+    if (const QStringList missing = tests.missingPasswordNames(testedService()); !missing.isEmpty())
         return showTestStatus(tr("Enter the %1 password too. The test needs it.")
                                   .arg(serviceTitlesForPasswords(m_session.plan(), missing)));
-    tests.start(connectionTestNames());
+    tests.start(testedService());
     m_isTesting = true;
     showTestStatus(tr("Testing the password..."));
     showTestResult();
@@ -118,9 +117,9 @@ QString PasswordChange::passwordName() const
     return m_serviceComboBox->currentData().toString();
 }
 
-QStringList PasswordChange::connectionTestNames() const
+ServiceId PasswordChange::testedService() const
 {
-    return {passwordName() == kSvnPasswordName ? kSvnProbeName : kDatabaseProbeName};
+    return passwordName() == kSvnPasswordName ? ServiceId::Subversion : ServiceId::Databases;
 }
 
 void PasswordChange::cancelTest()
@@ -137,10 +136,10 @@ void PasswordChange::cancelTest()
 void PasswordChange::showTestResult()
 {
     const ConnectionTests &tests = m_session.connectionTests();
-    if (!m_isTesting || tests.counts(connectionTestNames()).runningCount > 0)
+    if (!m_isTesting || tests.counts(testedService()).runningCount > 0)
         return;
     m_isTesting = false;
-    const QList<ProbeReport> reports = tests.reports(connectionTestNames());
+    const QList<ProbeReport> reports = tests.reports(testedService());
     const auto failure = std::ranges::find(reports, State::Error, &ProbeReport::status);
     if (failure != reports.end())
         return showTestStatus(

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/plan/serviceid.h"
 #include "frame/widgets/popover.h"
 
 #include <optional>
@@ -37,7 +38,7 @@ private:
     };
 
     QString passwordName() const;
-    QStringList connectionTestNames() const;
+    ServiceId testedService() const;
     void cancelTest();
     void showTestResult();
     void showTestStatus(const QString &text);

@@ -38,7 +38,7 @@ DatabaseCreation::DatabaseCreation(PlanSession &session, QObject *parent)
 {
     connect(&m_creationWatcher, &QFutureWatcherBase::finished, this, [this] {
         // The results that have become wrong are discarded before the progress disappears.
-        m_session.connectionTests().renew({kDatabaseProbeName});
+        m_session.connectionTests().renew(ServiceId::Databases);
         setProgressText({});
         emit finished(m_creationWatcher.result());
     });

@@ -210,7 +210,7 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
     const ClusterPlan planWithUrlConnections = withConnectionsAddedFromJdbcUrls(plan);
     const Database &testedDatabase = planWithUrlConnections.databases.*sharedDatabase.member;
     row.state = databaseExistenceState(
-        planWithUrlConnections, m_session.connectionTests().tests({kDatabaseProbeName}),
+        planWithUrlConnections, m_session.connectionTests().tests(ServiceId::Databases),
         planWithUrlConnections.connectionForDatabase(testedDatabase),
         {effectiveDatabaseName(planWithUrlConnections, testedDatabase)}, m_isCreating);
     return row;
@@ -238,7 +238,7 @@ DatabaseRow DatabaseModel::rowForLocalRegistries() const
     row.state =
         localRegistry.isEmbedded || names.isEmpty()
             ? noSetupNeededStateText()
-            : databaseExistenceState(plan, m_session.connectionTests().tests({kDatabaseProbeName}),
+            : databaseExistenceState(plan, m_session.connectionTests().tests(ServiceId::Databases),
                                      connection, names, m_isCreating);
     return row;
 }

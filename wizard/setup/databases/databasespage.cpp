@@ -209,7 +209,7 @@ void DatabasesPage::addMoreOptions()
 
 void DatabasesPage::addConnectionTestPanel()
 {
-    m_connectionTestPanel = addConnectionPanel({kDatabaseProbeName});
+    m_connectionTestPanel = addConnectionPanel(ServiceId::Databases);
     auto *missingJars = new MissingJars(*this, session(), MissingJars::Kind::Drivers);
     missingJars->reportIn(*m_connectionTestPanel);
     // The panel lists the issues of the driver, so that they do not open "More options".
@@ -297,7 +297,7 @@ QString DatabasesPage::currentConnectionName() const
 
 QList<ConnectionTest> DatabasesPage::databaseServerTests() const
 {
-    return session().connectionTests().tests({kDatabaseProbeName});
+    return session().connectionTests().tests(ServiceId::Databases);
 }
 
 /// Updates the tabs, which are in the same order as the plan's connections.

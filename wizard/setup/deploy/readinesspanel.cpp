@@ -58,7 +58,7 @@ QStringList hostsOfFailedTests(const ConnectionTests &tests)
 {
     QStringList hosts;
     for (const ProbeReport &report : tests.reports()) {
-        if (report.status == State::Error && report.probe != kHostsProbeName)
+        if (report.status == State::Error && report.service != ServiceId::Hosts)
             hosts.append(report.target.contains("://"_L1) ? QUrl(report.target).host()
                                                           : report.target.section(u':', 0, -2));
     }
@@ -143,8 +143,7 @@ void ReadinessPanel::refresh(DeployTarget &target, bool showsRemarks)
         m_needs += passwordRows;
         rows = passwordRows + rowsForComparison(*comparison, showsRemarks) + rows;
     }
-    const QList<CheckRow> portRows =
-        rowsForFailedChecks(m_page, m_tests.reports({kHostsProbeName}));
+    const QList<CheckRow> portRows = rowsForFailedChecks(m_page, m_tests.reports(ServiceId::Hosts));
     rows += targetRows + portRows;
     QList<CheckRow> testRows = serviceRows + portRows;
     QList<CheckRow> blockingRows = rowsForIssues(m_session.issues());
@@ -203,14 +202,12 @@ QList<CheckRow> ReadinessPanel::rowsForServices(const Readiness &readiness, bool
 {
     QList<CheckRow> rows;
     for (const ReadinessRow &service : readiness.rows) {
-        if (service.subject == ReadinessRow::Subject::Jars ||
-            service.subject == ReadinessRow::Subject::Hosts)
+        if (service.service == nullptr || service.isAbout(ServiceId::Hosts))
             continue;
         QList<CheckRow> own =
             rowsForService(m_session, m_page, readiness, service, createsDatabases);
-        const bool needsPassword =
-            service.action() == ReadinessRow::Action::CorrectPassword ||
-            !m_tests.missingPasswordNames({probeNameOfService(service)}).isEmpty();
+        const bool needsPassword = service.action() == ReadinessRow::Action::CorrectPassword ||
+                                   !m_tests.missingPasswordNames(service.service->id).isEmpty();
         if (const QString name = service.passwordNames.value(service.passwordNames.size() - 1);
             needsPassword && m_missing.passwordField(name) != nullptr)
             own.first().actions = {{tr("Enter its password"), u"enterPasswordButton"_s,

@@ -10,7 +10,7 @@ namespace {
 
 QList<ProbeReport> reportsOfService(PlanSession &session, const ReadinessRow &service)
 {
-    QList<ProbeReport> reports = session.connectionTests().reports({probeNameOfService(service)});
+    QList<ProbeReport> reports = session.connectionTests().reports(service.service->id);
     const QStringList addresses = service.address.split(u", "_s, Qt::SkipEmptyParts);
     reports.removeIf([&addresses](const ProbeReport &report) {
         return !addresses.isEmpty() && !addresses.contains(report.target);
@@ -22,8 +22,8 @@ QList<ProbeReport> reportsOfService(PlanSession &session, const ReadinessRow &se
 QString serviceName(const ClusterPlan &plan, const Readiness &readiness,
                     const ReadinessRow &service)
 {
-    if (service.subject != ReadinessRow::Subject::Databases ||
-        std::ranges::count(readiness.rows, service.subject, &ReadinessRow::subject) > 1)
+    if (!service.isAbout(ServiceId::Databases) ||
+        std::ranges::count(readiness.rows, service.service, &ReadinessRow::service) > 1)
         return service.title();
     const QString product = readiness.drawing.elements.value(kDatabaseCardId).product;
     return product.isEmpty() ? QString(plan.connection().type->title) : product;
@@ -31,11 +31,7 @@ QString serviceName(const ClusterPlan &plan, const Readiness &readiness,
 
 CheckAction goToServiceAction(PlanPage &page, const ReadinessRow &service)
 {
-    QString step = u"event-store"_s;
-    if (service.subject == ReadinessRow::Subject::Databases)
-        step = u"databases"_s;
-    else if (service.subject == ReadinessRow::Subject::Subversion)
-        step = u"deployment-synchronizer"_s;
+    const QString step = service.service->stepId;
     return {Text::tr("Go to %1").arg(stepTitle(step)), u"goToServiceButton"_s,
             [&page, step] { emit page.stepRequested(step); }, true};
 }
@@ -65,7 +61,7 @@ CheckRow rowForObservation(const ReadinessRow &service, const QString &name)
                     State::NotChecked,
                     Text::tr("%1 was not tested with the nodes' driver").arg(name),
                     withFullStop(accepted)};
-        if (service.subject == ReadinessRow::Subject::Databases)
+        if (service.isAbout(ServiceId::Databases))
             return {{}, State::Passed, accepted, Text::tr("All databases exist.")};
         return {{},
                 State::Passed,
@@ -90,17 +86,6 @@ CheckRow rowForObservation(const ReadinessRow &service, const QString &name)
 }
 
 } // namespace
-
-QString probeNameOfService(const ReadinessRow &service)
-{
-    using enum ReadinessRow::Subject;
-    static const QMap<ReadinessRow::Subject, QString> names{{Databases, kDatabaseProbeName},
-                                                            {ZooKeeper, kZooKeeperProbeName},
-                                                            {HBase, kHBaseProbeName},
-                                                            {Hdfs, kHdfsProbeName},
-                                                            {Subversion, kSvnProbeName}};
-    return names.value(service.subject);
-}
 
 QString issueRowId(const Issue &issue)
 {
@@ -140,10 +125,9 @@ bool hasSignedIn(PlanSession &session, const ReadinessRow &service)
 QList<CheckRow> rowsForService(PlanSession &session, PlanPage &page, const Readiness &readiness,
                                const ReadinessRow &service, bool createsDatabases)
 {
-    const QString probeName = probeNameOfService(service);
-    const QString id = u"service:"_s + probeName + service.address;
+    const QString id = u"service:"_s + service.service->name + service.address;
     const QString name = serviceName(session.plan(), readiness, service);
-    if (session.connectionTests().counts({probeName}).runningCount > 0)
+    if (session.connectionTests().counts(service.service->id).runningCount > 0)
         return {{.id = id,
                  .state = State::Running,
                  .title = Text::tr("Testing %1...").arg(name),

@@ -24,9 +24,6 @@ QList<CheckRow> rowsForFailedChecks(PlanPage &page, const QList<ProbeReport> &re
 /// Returns true if a test has signed in to `service` with the passwords of the session.
 bool hasSignedIn(PlanSession &session, const ReadinessRow &service);
 
-/// Returns the name of the connection test of `service`, such as "hbase".
-QString probeNameOfService(const ReadinessRow &service);
-
 /// Returns the ID of the panel's row for `issue`. An error of a DeployTarget with the same ID takes
 /// the place of that row.
 QString issueRowId(const Issue &issue);

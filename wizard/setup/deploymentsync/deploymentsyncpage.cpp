@@ -51,7 +51,7 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     m_form->addAdvancedRow()->addCheckBox(u"deploymentSync/appendTenantId"_s,
                                           u"appendTenantIdCheck"_s);
     addJarRow();
-    m_connectionTestPanel = addConnectionPanel({kSvnProbeName});
+    m_connectionTestPanel = addConnectionPanel(ServiceId::Subversion);
     auto *missingJars = new MissingJars(*this, session, MissingJars::Kind::SvnLibraries);
     missingJars->reportIn(*m_connectionTestPanel);
     // The panel lists the issues of the client libraries, so that they do not open "More options".

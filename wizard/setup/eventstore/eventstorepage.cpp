@@ -29,7 +29,6 @@ const SharedDatabase &eventStoreDatabase()
 }
 
 constexpr qreal kDataFolderWidthChars = 21;
-const QStringList kHadoopProbeNames{kZooKeeperProbeName, kHBaseProbeName, kHdfsProbeName};
 
 } // namespace
 
@@ -47,7 +46,7 @@ EventStorePage::EventStorePage(PlanSession &session)
     m_retentionDaysRow->addSpinBox(u"eventStore/keepDays"_s, u"keepDaysEdit"_s)
         ->setSpecialValueText(tr("Forever"));
     addAdvancedRows();
-    m_connectionTestPanel = addConnectionPanel(kHadoopProbeNames);
+    m_connectionTestPanel = addConnectionPanel(kHadoopServices);
     body()->addSpacing(Grid(this).lines(1.0 / 2));
     body()->addWidget(m_hostsPanel);
     body()->addStretch(1);
@@ -131,7 +130,7 @@ bool EventStorePage::needsHostNames() const
         return concernsName && isProblemReport(report);
     };
     return !session().issuesForSettings({u"hosts"_s}).isEmpty() ||
-           std::ranges::any_of(session().connectionTests().reports(kHadoopProbeNames),
+           std::ranges::any_of(session().connectionTests().reports(kHadoopServices),
                                suggestsAnAddress);
 }
 

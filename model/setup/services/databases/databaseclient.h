@@ -2,7 +2,7 @@
 
 /// \file
 /// Declares the operations that each type of database server implements: the connection test,
-/// creating databases and creating tables. databaseProbe() and preparation.h call them.
+/// creating databases and creating tables. databaseTestTasks() and preparation.h call them.
 
 #include "setup/services/databases/databasecheck.h"
 #include "setup/services/databases/databasehosts.h"

@@ -105,7 +105,7 @@ ProbeTask failingTaskFor(const MalformedUrl &url)
         run.failAndSkipRemaining(CheckId::Server, {url.message, url.remedy},
                                  Text::tr("Requires the server"));
     };
-    return {.probe = kDatabaseProbeName,
+    return {.service = ServiceId::Databases,
             .target = url.planKey,
             .where = url.planKey,
             .checks = databaseChecks(),
@@ -115,7 +115,19 @@ ProbeTask failingTaskFor(const MalformedUrl &url)
             .runWithoutSignIn = reportFault};
 }
 
-QList<ProbeTask> createDatabaseTestTasks(const ProbeInput &input)
+} // namespace
+
+DatabaseClient databaseClientFor(const DatabaseType &type)
+{
+    if (isMySql(type))
+        return mySqlClient();
+    if (type.name == "postgresql"_L1)
+        return postgresClient();
+    return {{CheckId::Server, CheckId::SignIn, CheckId::Databases, CheckId::Driver},
+            testThroughJdbcOnly};
+}
+
+QList<ProbeTask> databaseTestTasks(const ProbeInput &input)
 {
     QList<ProbeTask> tasks;
     for (const MalformedUrl &url : findMalformedUrls(input.plan))
@@ -135,7 +147,7 @@ QList<ProbeTask> createDatabaseTestTasks(const ProbeInput &input)
         });
         for (qsizetype i = 0; i < hosts.size(); ++i) {
             const DatabaseConnection &connection = hosts.at(i).plan.connection();
-            tasks.append({kDatabaseProbeName, databaseHostAndPort(connection),
+            tasks.append({ServiceId::Databases, databaseHostAndPort(connection),
                           connectionPlanKey(connection, "host"_L1), checks,
                           plannedHostAddresses(input.plan), allPasswords(server),
                           [hosts, i](ProbeRun &run) { testHostOfList(run, hosts, i); }});
@@ -147,23 +159,6 @@ QList<ProbeTask> createDatabaseTestTasks(const ProbeInput &input)
         }
     }
     return tasks;
-}
-
-} // namespace
-
-DatabaseClient databaseClientFor(const DatabaseType &type)
-{
-    if (isMySql(type))
-        return mySqlClient();
-    if (type.name == "postgresql"_L1)
-        return postgresClient();
-    return {{CheckId::Server, CheckId::SignIn, CheckId::Databases, CheckId::Driver},
-            testThroughJdbcOnly};
-}
-
-Probe databaseProbe()
-{
-    return {kDatabaseProbeName, Text::tr("Databases"), createDatabaseTestTasks};
 }
 
 } // namespace das

@@ -137,7 +137,7 @@ Result<QStringList> createMissingDatabases(const ProbeInput &input,
     if (const QList<MalformedUrl> urls = findMalformedUrls(input.plan); !urls.isEmpty())
         return failWithConnectionError(
             {urls.first().planKey + u": "_s + urls.first().message, urls.first().remedy});
-    forgetTestResult(kDatabaseProbeName, input);
+    forgetTestResult(ServiceId::Databases, input);
     QStringList createdDatabases;
     for (const ProbeInput &server : splitInputByServer(input)) {
         if (!canCreateDatabases(*server.plan.connection().type))
@@ -164,7 +164,7 @@ createMissingTables(const ProbeInput &input, const TableScriptsByPath &scripts,
                     const std::function<void(const QString &)> &onDatabaseStarted,
                     std::chrono::milliseconds timeBudget)
 {
-    forgetTestResult(kDatabaseProbeName, input);
+    forgetTestResult(ServiceId::Databases, input);
     QStringList databasesWithNewTables;
     for (const ProbeInput &server : splitInputByServer(input)) {
         if (databaseClientFor(*server.plan.connection().type).createTables == nullptr)

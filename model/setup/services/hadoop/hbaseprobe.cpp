@@ -271,14 +271,16 @@ void testHBase(ProbeRun &run, const EventStorePlan &store, const QString &user)
     checkRegionServers(run, *registry);
 }
 
-QList<ProbeTask> createHBaseTestTasks(const ProbeInput &input)
+} // namespace
+
+QList<ProbeTask> hbaseTestTasks(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
     const QStringList zooKeeperHosts = zooKeeperQuorumHosts(store);
     if (zooKeeperHosts.isEmpty())
         return {};
     const bool isMasterInPlan = !store.hbaseMaster.trimmed().isEmpty();
-    return {{kHBaseProbeName,
+    return {{ServiceId::HBase,
              isMasterInPlan ? store.hbaseMaster.trimmed()
                             : formatHostAndPort(zooKeeperHosts.first(), store.zookeeperPort),
              isMasterInPlan ? u"eventStore/hbaseMaster"_s : u"eventStore/zookeeperQuorum"_s,
@@ -287,13 +289,6 @@ QList<ProbeTask> createHBaseTestTasks(const ProbeInput &input)
              plannedHostAddresses(input.plan),
              {},
              [store, user = input.plan.ssh.owner](ProbeRun &run) { testHBase(run, store, user); }}};
-}
-
-} // namespace
-
-Probe hbaseProbe()
-{
-    return {kHBaseProbeName, Text::tr("HBase"), createHBaseTestTasks};
 }
 
 ProbeError pingHBaseMaster(ProbeRun &run, const QString &host, int port)

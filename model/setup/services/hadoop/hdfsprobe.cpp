@@ -385,7 +385,9 @@ QString hostAsPlanned(const QString &host, const ClusterPlan &plan)
     return entry == plan.hosts.end() ? host : entry->name;
 }
 
-QList<ProbeTask> createHdfsTestTasks(const ProbeInput &input)
+} // namespace
+
+QList<ProbeTask> hdfsTestTasks(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
     if (store.kind != EventStoreKind::HBase || input.profile == nullptr ||
@@ -402,7 +404,7 @@ QList<ProbeTask> createHdfsTestTasks(const ProbeInput &input)
     for (qsizetype i = 0; i < nameNodes.size(); ++i) {
         QList<NameNodeAddress> others = nameNodes;
         const NameNodeAddress target = others.takeAt(i);
-        tasks.append({kHdfsProbeName,
+        tasks.append({ServiceId::Hdfs,
                       formatHostAndPort(target.host, target.port),
                       store.nameNodes.isEmpty() ? u"eventStore/hdfs"_s : u"eventStore/nameNodes"_s,
                       {CheckId::Server, CheckId::State, CheckId::SafeMode, CheckId::Capacity,
@@ -412,13 +414,6 @@ QList<ProbeTask> createHdfsTestTasks(const ProbeInput &input)
                       [target, others](ProbeRun &run) { testNameNode(run, target, others); }});
     }
     return tasks;
-}
-
-} // namespace
-
-Probe hdfsProbe()
-{
-    return {kHdfsProbeName, Text::tr("HDFS"), createHdfsTestTasks};
 }
 
 ProbeError pingNameNode(ProbeRun &run, const QString &host, int port)

@@ -96,7 +96,9 @@ qsizetype countDistinctServers(const QStringList &quorum,
     return addresses.size();
 }
 
-QList<ProbeTask> createZooKeeperTestTasks(const ProbeInput &input)
+} // namespace
+
+QList<ProbeTask> zooKeeperTestTasks(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
     const QStringList quorum = zooKeeperQuorumHosts(store);
@@ -105,7 +107,7 @@ QList<ProbeTask> createZooKeeperTestTasks(const ProbeInput &input)
     QList<ProbeTask> tasks;
     for (const QString &host : quorum) {
         const ZooKeeperQuorumMember member{host, store.zookeeperPort, quorumSize};
-        tasks.append({kZooKeeperProbeName,
+        tasks.append({ServiceId::ZooKeeper,
                       formatHostAndPort(host, member.port),
                       u"eventStore/zookeeperQuorum"_s,
                       {CheckId::Server, CheckId::Session, CheckId::Role},
@@ -114,13 +116,6 @@ QList<ProbeTask> createZooKeeperTestTasks(const ProbeInput &input)
                       [member](ProbeRun &run) { testQuorumMember(run, member); }});
     }
     return tasks;
-}
-
-} // namespace
-
-Probe zooKeeperProbe()
-{
-    return {kZooKeeperProbeName, Text::tr("ZooKeeper"), createZooKeeperTestTasks};
 }
 
 } // namespace das

@@ -71,7 +71,9 @@ void testPorts(const NodePlan &node, const QList<EffectivePort> &ports,
         details);
 }
 
-QList<ProbeTask> createPortCheckTasks(const ProbeInput &input)
+} // namespace
+
+QList<ProbeTask> hostsTestTasks(const ProbeInput &input)
 {
     QList<ProbeTask> tasks;
     if (input.profile == nullptr)
@@ -86,7 +88,7 @@ QList<ProbeTask> createPortCheckTasks(const ProbeInput &input)
              ports = effectivePorts(*input.profile, input.plan, node)](ProbeRun &probeRun) {
                 testPorts(node, ports, startScriptPath, probeRun);
             };
-        tasks.append({kHostsProbeName,
+        tasks.append({ServiceId::Hosts,
                       node.ip,
                       u"nodes/%1/ip"_s.arg(i),
                       {CheckId::Ports},
@@ -95,13 +97,6 @@ QList<ProbeTask> createPortCheckTasks(const ProbeInput &input)
                       testNodePorts});
     }
     return tasks;
-}
-
-} // namespace
-
-Probe hostsProbe()
-{
-    return {kHostsProbeName, Text::tr("Hosts"), createPortCheckTasks};
 }
 
 } // namespace das

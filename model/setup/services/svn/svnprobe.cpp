@@ -310,7 +310,9 @@ void SvnConnectionTest::reportClockDifference()
     m_run.report(CheckId::Clock, clockResult);
 }
 
-QList<ProbeTask> svnTasks(const ProbeInput &input)
+} // namespace
+
+QList<ProbeTask> svnTestTasks(const ProbeInput &input)
 {
     const DeploymentSyncPlan &plan = input.plan.deploymentSync;
     const QString url = plan.url.trimmed();
@@ -318,7 +320,7 @@ QList<ProbeTask> svnTasks(const ProbeInput &input)
         return {};
     const auto target = parseSvnUrl(url);
     ProbeTask task;
-    task.probe = kSvnProbeName;
+    task.service = ServiceId::Subversion;
     task.where = u"deploymentSync/url"_s;
     task.hosts = plannedHostAddresses(input.plan);
     const QString password = input.secrets.value(kSvnPasswordName);
@@ -343,13 +345,6 @@ QList<ProbeTask> svnTasks(const ProbeInput &input)
         SvnConnectionTest(run, parsedTarget, plan, {}).checkServerResponds();
     };
     return {task};
-}
-
-} // namespace
-
-Probe svnProbe()
-{
-    return {kSvnProbeName, Text::tr("Subversion"), svnTasks};
 }
 
 } // namespace das
