@@ -39,6 +39,7 @@ das_add_model_library(plan
     secrets.cpp
     secretsfile.cpp
     serverlists.cpp
+    settingform.cpp
     settings.cpp
     sparklinks.cpp
     sshvalues.cpp

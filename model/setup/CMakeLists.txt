@@ -42,6 +42,7 @@ das_add_model_library(rules
     connectionrules.cpp
     databaserules.cpp
     derivedvalues.cpp
+    formrules.cpp
     initialplan.cpp
     inspection.cpp
     jarrules.cpp

@@ -108,8 +108,15 @@ public:
         const QVariant jsonValue =
             value(setting.key, accessor.read(section),
                   accessor.allowedValues ? accessor.allowedValues() : QStringList(), presence);
-        if (jsonValue.isValid())
-            accessor.write(section, jsonValue);
+        if (!jsonValue.isValid())
+            return;
+        if (const SettingForm &form = setting.form;
+            form.kind == SettingForm::Kind::Text && !form.accepts(jsonValue))
+            recordKeyError(setting.key, *findValue(setting.key, presence),
+                           Text::tr("\"%1\" is not valid; use %2")
+                               .arg(jsonValue.toString(),
+                                    formatAllowedValues({QLatin1StringView(form.example)})));
+        accessor.write(section, jsonValue);
     }
     void visitSettings(auto &section)
     {
@@ -367,32 +374,6 @@ void checkConnectionReferences(ReadErrorRecorder &errorRecorder, const JsonNode 
     }
 }
 
-/// Records an error if the Spark master URL, the config registry path or HBase's path in ZooKeeper
-/// has a format that the WSO2 products do not accept (facts: files, values).
-void checkValueFormats(ReadErrorRecorder &errorRecorder, const JsonNode &tree)
-{
-    struct SettingFormatRule {
-        QLatin1StringView section;
-        QLatin1StringView key;
-        bool (*isValid)(const QString &value);
-        QLatin1StringView example;
-    };
-    constexpr auto startsWithSlash = [](const QString &value) { return value.startsWith(u'/'); };
-    constexpr std::array kSettingFormatRules{
-        SettingFormatRule{"spark"_L1, "master"_L1, isExternalSparkUrl, "spark://host:port"_L1},
-        SettingFormatRule{"registry"_L1, "configPath"_L1, startsWithSlash, "/_system/config"_L1},
-        SettingFormatRule{"eventStore"_L1, "znodeParent"_L1, startsWithSlash, "/hbase"_L1}};
-    for (const SettingFormatRule &format : kSettingFormatRules) {
-        const JsonMember *section = tree.member(QString(format.section));
-        const JsonMember *value =
-            section == nullptr ? nullptr : section->value.member(QString(format.key));
-        if (value != nullptr && !format.isValid(value->value.text))
-            errorRecorder.recordError(childKeyPath(format.section, format.key), value->value.line,
-                                      Text::tr("\"%1\" is not valid; use %2")
-                                          .arg(value->value.text, u'"' + format.example + u'"'));
-    }
-}
-
 /// Users add a node by copying the entry of an imported one. The copy was not imported, so it must
 /// not start from the other node's files.
 void forgetRepeatedOrigins(QList<NodePlan> &nodes)
@@ -424,7 +405,6 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
     ClusterPlan plan;
     visitPlanSection(root, plan);
     checkConnectionReferences(errorRecorder, *tree, plan);
-    checkValueFormats(errorRecorder, *tree);
     forgetRepeatedOrigins(plan.nodes);
     plan.unknownKeys = root.unknownKeys();
     if (errorRecorder.error())

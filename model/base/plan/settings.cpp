@@ -1,6 +1,6 @@
 #include "base/plan/settings.h"
 
-#include <algorithm>
+#include "base/plan/settingaccessors.h"
 
 namespace das {
 
@@ -9,92 +9,29 @@ namespace {
 using enum KeyPresence;
 using enum SettingScope;
 
-template <typename Section, typename Value>
-const Value &readStructMember(const void *section, Value Section::*member)
+using Form = SettingForm::Kind;
+
+constexpr SettingForm portNumber(const char *ruleId)
 {
-    return static_cast<const Section *>(section)->*member;
+    return {.kind = Form::Number,
+            .ruleId = ruleId,
+            .minimum = 1,
+            .problem = QT_TRANSLATE_NOOP("das", "%1 is not a valid port"),
+            .reason = QT_TRANSLATE_NOOP("das", "Enter a port from 1 to 65535.")};
 }
 
-template <typename Section, typename Value>
-Value &readStructMember(void *section, Value Section::*member)
+constexpr SettingForm textWithLeadingSlash(const char *example)
 {
-    return static_cast<Section *>(section)->*member;
+    return {.kind = Form::Text,
+            .isValidText = [](const QString &text) { return text.startsWith(u'/'); },
+            .example = example};
 }
 
-template <typename Section, typename Value>
-void assignDefault(void *section, Value Section::*member)
-{
-    readStructMember(section, member) = Section().*member;
-}
-
-template <auto member>
-void resetStructMember(void *section)
-{
-    assignDefault(section, member);
-}
-
-template <auto member>
-constexpr SettingAccessor kStructMemberAccessor{
-    [](const void *section) { return QVariant(readStructMember(section, member)); },
-    [](void *section, const QVariant &value) {
-        auto &target = readStructMember(section, member);
-        target = value.value<std::remove_reference_t<decltype(target)>>();
-    },
-    resetStructMember<member>};
-
-template <const auto &keywordTable>
-QStringList allowedKeywords()
-{
-    QStringList keywords;
-    for (const auto &entry : keywordTable)
-        keywords.append(entry.word);
-    return keywords;
-}
-
-/// Accesses an enum member through its keyword in the plan file, such as "svn". The getter returns
-/// an empty string for a value without a keyword. The setter ignores an unknown keyword.
-template <auto member, const auto &keywordTable>
-constexpr SettingAccessor kEnumKeywordAccessor{
-    [](const void *section) {
-        for (const auto &entry : keywordTable) {
-            if (readStructMember(section, member) == entry.value)
-                return QVariant(QString(entry.word));
-        }
-        return QVariant(QString());
-    },
-    [](void *section, const QVariant &word) {
-        for (const auto &entry : keywordTable) {
-            if (word.toString() == entry.word)
-                readStructMember(section, member) = entry.value;
-        }
-    },
-    resetStructMember<member>, allowedKeywords<keywordTable>};
-
-constexpr SettingAccessor kNodeRolesAccessor{
-    [](const void *node) { return QVariant(roleNames(readStructMember(node, &NodePlan::roles))); },
-    [](void *node, const QVariant &names) {
-        for (const Role role : allRoles())
-            readStructMember(node, &NodePlan::roles)
-                .setFlag(role, names.toStringList().contains(roleName(role)));
-    },
-    resetStructMember<&NodePlan::roles>, allowedKeywords<kRoleKeywords>};
-
-constexpr SettingAccessor kServerTypeAccessor{
-    [](const void *connection) {
-        return QVariant(QString(readStructMember(connection, &DatabaseConnection::type)->name));
-    },
-    [](void *connection, const QVariant &name) {
-        const auto entry = std::ranges::find(databaseTypes(), name.toString(), &DatabaseType::name);
-        if (entry != databaseTypes().end())
-            readStructMember(connection, &DatabaseConnection::type) = &*entry;
-    },
-    resetStructMember<&DatabaseConnection::type>,
-    [] {
-        QStringList names;
-        for (const DatabaseType &type : databaseTypes())
-            names.append(type.name);
-        return names;
-    }};
+constexpr SettingForm kJavaFolder{
+    .kind = Form::FullPath,
+    .ruleId = "java.home.not-absolute",
+    .problem = QT_TRANSLATE_NOOP("das", "The Java folder \"%1\" is not a full path"),
+    .reason = QT_TRANSLATE_NOOP("das", "The server is started from another folder.")};
 
 // To add a setting to the plan, add a member in clusterplan.h and a row to one of these tables.
 
@@ -154,7 +91,7 @@ constexpr Setting kConnectionSettings[]{
      .meaning = "the port of the database server",
      .label = QT_TRANSLATE_NOOP("das", "P&ort"),
      .help = QT_TRANSLATE_NOOP("das", "The port of the database server in every JDBC URL."),
-     .minimum = 1,
+     .form = portNumber("mysql.port.range"),
      .title = QT_TRANSLATE_NOOP("das", "Database port")},
     {.key = "user"_L1,
      .accessor = kStructMemberAccessor<&DatabaseConnection::user>,
@@ -293,6 +230,7 @@ constexpr Setting kRegistrySettings[]{
      .scope = FilesIfSet,
      .meaning = "the path that `/_system/config` is mounted to. Nodes that have run follow a "
                 "change only with the mount `replace`",
+     .form = textWithLeadingSlash("/_system/config"),
      .title = QT_TRANSLATE_NOOP("das", "Path of the config registry")},
     {.key = "mount"_L1,
      .accessor = kEnumKeywordAccessor<&RegistryMountPlan::mount, kRegistryMountModeKeywords>,
@@ -339,7 +277,7 @@ constexpr Setting kEventStoreSettings[]{
      .help = QT_TRANSLATE_NOOP("das",
                                "The port on all of these hosts, usually 2181. Sets "
                                "hbase.zookeeper.property.clientPort in analytics-datasources.xml."),
-     .minimum = 1,
+     .form = portNumber("hbase.zookeeper-port.range"),
      .title = QT_TRANSLATE_NOOP("das", "ZooKeeper port")},
     {.key = "znodeParent"_L1,
      .accessor = kStructMemberAccessor<&EventStorePlan::znodeParent>,
@@ -347,6 +285,7 @@ constexpr Setting kEventStoreSettings[]{
      .scope = Cluster,
      .testedBy = kHadoopServices,
      .meaning = "where HBase keeps its state in ZooKeeper. The default is `/hbase`",
+     .form = textWithLeadingSlash("/hbase"),
      .title = QT_TRANSLATE_NOOP("das", "ZooKeeper path of HBase")},
     {.key = "hdfs"_L1,
      .accessor = kStructMemberAccessor<&EventStorePlan::hdfs>,
@@ -378,6 +317,7 @@ constexpr Setting kEventStoreSettings[]{
      .label = QT_TRANSLATE_NOOP("das", "&Data folder"),
      .help = QT_TRANSLATE_NOOP("das", "Sets dfs.data.dir in analytics-datasources.xml. Use the "
                                       "value from Hadoop's own configuration."),
+     .form = {.kind = Form::FullPath, .ruleId = "hdfs.data-dir.not-absolute"},
      .title = QT_TRANSLATE_NOOP("das", "HDFS data folder")},
     {.key = "keepDays"_L1,
      .accessor = kStructMemberAccessor<&EventStorePlan::eventRetentionDays>,
@@ -390,7 +330,13 @@ constexpr Setting kEventStoreSettings[]{
          "das", "Turns on purging in analytics-config.xml, which deletes older events at midnight "
                 "in the servers' time zone. "
                 "If it is not set, the nodes keep the purging settings that they have."),
-     .maximum = 36500},
+     .form = {.kind = Form::Number,
+              .ruleId = "purging.days.range",
+              .maximum = 36500,
+              .allowsHigherValues = true,
+              .problem = QT_TRANSLATE_NOOP("das", "%1 is not a valid number of days"),
+              .reason = QT_TRANSLATE_NOOP("das", "The servers would delete all events."),
+              .remedy = QT_TRANSLATE_NOOP("das", "Keep all events")}},
     {.key = "innoDb"_L1,
      .accessor = kStructMemberAccessor<&EventStorePlan::innoDb>,
      .presence = OmittedIfDefault,
@@ -502,8 +448,11 @@ constexpr Setting kClusterSettings[]{
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets the heartbeat timeout in hazelcast.properties, in seconds. Choose more than "
                 "the longest pause of Java. With 0, DAS Setup sets no time."),
-     .minimum = 0,
-     .maximum = 3600,
+     .form = {.kind = Form::Number,
+              .ruleId = "cluster.failover.invalid",
+              .maximum = 3600,
+              .allowsHigherValues = true,
+              .problem = QT_TRANSLATE_NOOP("das", "%1 is not a valid failover time")},
      .title = QT_TRANSLATE_NOOP("das", "Failover time in seconds")},
     {.key = "timeZone"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::timeZone>,
@@ -516,7 +465,8 @@ constexpr Setting kClusterSettings[]{
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets the time zone in wso2server.sh and spark-defaults.conf, such as UTC or "
                 "Europe/Berlin. With summer time, one hour a year is missing from the sums. If "
-                "you leave it empty, all hosts must have the same time zone.")},
+                "you leave it empty, all hosts must have the same time zone."),
+     .legend = QT_TRANSLATE_NOOP("das", "Time zone %1")},
     {.key = "closeEventPorts"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::closesEventPorts>,
      .presence = OmittedIfDefault,
@@ -538,7 +488,8 @@ constexpr Setting kClusterSettings[]{
      .label = QT_TRANSLATE_NOOP("das", "Java folder"),
      .help = QT_TRANSLATE_NOOP("das",
                                "The folder of the JDK on the hosts, which contains bin/java. Leave "
-                               "it empty to use the Java of the user who runs the servers.")},
+                               "it empty to use the Java of the user who runs the servers."),
+     .form = kJavaFolder},
     {.key = "secureVault"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::usesSecureVault>,
      .presence = OmittedIfDefault,
@@ -564,6 +515,9 @@ constexpr Setting kSparkSettings[]{
      .presence = OmittedIfDefault,
      .scope = Cluster,
      .meaning = "`spark://HOST:PORT` of an external Spark, `yarn-client` or `mesos`",
+     .form = {.kind = Form::Text,
+              .isValidText = isExternalSparkUrl,
+              .example = "spark://host:port"},
      .title = QT_TRANSLATE_NOOP("das", "External Spark master")},
     {.key = "masterCount"_L1,
      .accessor = kStructMemberAccessor<&SparkPlan::masterCount>,
@@ -572,8 +526,12 @@ constexpr Setting kSparkSettings[]{
      .label = QT_TRANSLATE_NOOP("das", "Spark &masters"),
      .help = QT_TRANSLATE_NOOP("das", "Sets carbon.spark.master.count in spark-defaults.conf. "
                                       "Spark starts only when that many analyzers run."),
-     .minimum = 1,
-     .maximum = 99},
+     .form = {.kind = Form::Number,
+              .ruleId = "spark.master-count.too-few",
+              .minimum = 1,
+              .maximum = 99,
+              .allowsHigherValues = true,
+              .problem = QT_TRANSLATE_NOOP("das", "Spark needs at least one master")}},
     {.key = "symbolicLink"_L1,
      .accessor = kStructMemberAccessor<&SparkPlan::symbolicLink>,
      .presence = Optional,
@@ -585,6 +543,10 @@ constexpr Setting kSparkSettings[]{
          "das",
          "Sets carbon.das.symbolic.link in spark-defaults.conf. Spark finds the server's libraries "
          "through this link. Leave it empty if all installation folders have the same path."),
+     .form = {.kind = Form::FullPath,
+              .ruleId = "spark.symbolic-link.not-absolute",
+              .reason =
+                  QT_TRANSLATE_NOOP("das", "The link must have the same path on every analyzer.")},
      .title = QT_TRANSLATE_NOOP("das", "Symbolic link for Spark")},
     {.key = "compressionCodec"_L1,
      .accessor = kStructMemberAccessor<&SparkPlan::compressionCodec>,
@@ -657,8 +619,11 @@ constexpr Setting kSshSettings[]{
      .label = QT_TRANSLATE_NOOP("das", "SSH port"),
      .help = QT_TRANSLATE_NOOP(
          "das", "The SSH port of the nodes' hosts. With 0, your SSH configuration applies."),
-     .minimum = 0,
-     .maximum = 65535,
+     .form = {.kind = Form::Number,
+              .ruleId = "ssh.port.range",
+              .problem = QT_TRANSLATE_NOOP("das", "%1 is not a valid SSH port"),
+              .reason = QT_TRANSLATE_NOOP("das", "A port is a number from 1 to 65535."),
+              .remedy = QT_TRANSLATE_NOOP("das", "Use the port from your SSH configuration")},
      .title = ""},
     {.key = "keyFile"_L1,
      .accessor = kStructMemberAccessor<&SshPlan::keyFile>,
@@ -712,7 +677,15 @@ constexpr Setting kSshSettings[]{
      .presence = OmittedIfDefault,
      .scope = Hosts,
      .meaning = "the seconds that a server may take to start, to join the cluster or to stop. The "
-                "default is `600`"},
+                "default is `600`",
+     .form = {.kind = Form::Number,
+              .ruleId = "ssh.timeout.range",
+              .minimum = 1,
+              .maximum = 86400,
+              .problem = QT_TRANSLATE_NOOP("das", "%1 is not a valid time limit"),
+              .reason = QT_TRANSLATE_NOOP("das",
+                                          "The time limit is a number of seconds from 1 to 86400."),
+              .remedy = QT_TRANSLATE_NOOP("das", "Use the default time limit")}},
 };
 
 constexpr Setting kNodeSettings[]{
@@ -747,7 +720,8 @@ constexpr Setting kNodeSettings[]{
      .label = QT_TRANSLATE_NOOP("das", "Cluster port"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets localMemberPort in axis2.xml, without the port offset. Open this port "
-                "between all nodes. Nodes on one host need different ports.")},
+                "between all nodes. Nodes on one host need different ports."),
+     .form = portNumber("node.port.range")},
     {.key = "portOffset"_L1,
      .accessor = kStructMemberAccessor<&NodePlan::portOffset>,
      .presence = Optional,
@@ -770,6 +744,7 @@ constexpr Setting kNodeSettings[]{
      .presence = OmittedIfDefault,
      .scope = Hosts,
      .meaning = "the folder of the JDK on this node's host, if it differs from `cluster/javaHome`",
+     .form = kJavaFolder,
      .title = QT_TRANSLATE_NOOP("das", "Java folder")},
     {.key = "hostName"_L1,
      .accessor = kStructMemberAccessor<&NodePlan::hostName>,
@@ -827,7 +802,13 @@ constexpr Setting kNodeSettings[]{
                 "along](update-pack.md#if-you-change-the-installation-folder-in-the-plan)",
      .label = QT_TRANSLATE_NOOP("das", "Installation folder"),
      .help = QT_TRANSLATE_NOOP(
-         "das", "The folder on the node that contains the unpacked product pack (DAS_HOME).")},
+         "das", "The folder on the node that contains the unpacked product pack (DAS_HOME)."),
+     .form = {.kind = Form::FullPath,
+              .ruleId = "node.home.not-absolute",
+              .problem =
+                  QT_TRANSLATE_NOOP("das", "The installation folder \"%1\" is not a full path"),
+              .reason =
+                  QT_TRANSLATE_NOOP("das", "Scripts and the symbolic link need the full path.")}},
     {.key = "localFolder"_L1,
      .accessor = kStructMemberAccessor<&NodePlan::localFolder>,
      .presence = OmittedIfDefault,

@@ -7,6 +7,7 @@
 #include "base/plan/clusterplan.h"
 #include "base/plan/databases.h"
 #include "base/plan/serviceid.h"
+#include "base/plan/settingform.h"
 
 #include <QVariant>
 
@@ -55,13 +56,13 @@ struct Setting {
     const char *label = nullptr;
     /// The untranslated help text, which explains what the setting configures.
     const char *help = nullptr;
-    /// The lowest number that the input field accepts. Reading a plan file does not enforce it.
-    int minimum = 0;
-    /// The highest number that the input field accepts. Reading a plan file does not enforce it.
-    int maximum = 65535;
+    SettingForm form = {};
     /// The untranslated name of the setting outside its form, such as "Database host". It is null
     /// if `label` is clear on its own.
     const char *title = nullptr;
+    /// The untranslated text that shows a value of the whole cluster below the drawing, such as
+    /// "Time zone %1". The drawing compares the values of nodes and databases by itself.
+    const char *legend = nullptr;
 };
 
 /// Returns the descriptions of all settings of a plan struct, in the order of the plan file. The

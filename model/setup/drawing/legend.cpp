@@ -1,6 +1,7 @@
 #include "setup/drawing/legend.h"
 
 #include "base/plan/databases.h"
+#include "base/plan/planvalues.h"
 #include "base/support/text.h"
 #include "setup/drawing/markedtext.h"
 
@@ -57,6 +58,20 @@ Paragraph hostLegend(const ClusterPlan &plan, const PlanComparison &comparison)
     return row;
 }
 
+/// Returns the Setting::legend of each setting that has one, unless it is empty, 0 or false.
+QStringList valuesOfCluster(ClusterPlan plan)
+{
+    plan.nodes.clear();
+    const QList<PlanValue> values = allPlanValues(plan);
+    QStringList texts;
+    for (const PlanValue &value : values) {
+        if (value.setting->legend != nullptr && value.value != QVariant(value.value.metaType()))
+            texts.append(
+                Text::tr(value.setting->legend).replace("%1"_L1, valueToText(value.value)));
+    }
+    return texts;
+}
+
 Paragraph nodeLegend(const ClusterPlan &plan, const QList<ComparedSetting> &settings)
 {
     if (plan.nodes.isEmpty())
@@ -71,8 +86,7 @@ Paragraph nodeLegend(const ClusterPlan &plan, const QList<ComparedSetting> &sett
             //: %1 is a database, such as "Metrics". H2 is a database in a file.
             values.append(Text::tr("%1 in H2").arg(databaseTitle(shared.key)));
     }
-    if (!plan.cluster.timeZone.isEmpty())
-        values.append(Text::tr("Time zone %1").arg(plan.cluster.timeZone));
+    values += valuesOfCluster(plan);
     values.append(plan.cluster.domain);
     values.removeAll(QString());
     Paragraph row;

@@ -372,10 +372,7 @@ Fix makeFailoverTimeFix()
 
 void checkNegativeFailoverTime(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.cluster.failoverSeconds < 0)
-        issues.add(u"cluster/failoverSeconds"_s,
-                   Text::tr("The failover time is not a number of seconds"), {},
-                   makeFailoverTimeFix());
+    checkFormsWithFix(input, issues, [](const PlanValue &) { return makeFailoverTimeFix(); });
 }
 
 /// Reports a cluster that needs ten minutes or more to remove a failed node. Ten minutes is the

@@ -231,14 +231,16 @@ void checkLoopbackDatabaseHost(const ConnectionRuleContext &context)
             manualFix(Text::tr("Enter the server's address, as seen from the nodes")));
 }
 
-void checkDatabasePortRange(const ConnectionRuleContext &context)
+void checkDatabasePortRange(const RuleInput &input, Issues &issues)
 {
-    if (!isValidPortNumber(context.connection.port))
-        context.addIssue(
-            "port"_L1, Text::tr("%1 is not a valid port").arg(context.connection.port),
-            Text::tr("Enter a port from 1 to 65535."),
-            context.fix(Text::tr("Use %1").arg(context.connection.type->port),
-                        [](DatabaseConnection &changed) { changed.port = changed.type->port; }));
+    checkFormsWithFix(input, issues, [&input](const PlanValue &value) {
+        const int port = std::ranges::find(input.plan.connections, value.key.section(u'/', 1, 1),
+                                           &DatabaseConnection::name)
+                             ->type->port;
+        return Fix{
+            .label = Text::tr("Use %1").arg(port),
+            .apply = [key = value.key, port](ClusterPlan &plan) { setValueAt(plan, key, port); }};
+    });
 }
 
 void checkMissingDatabaseUser(const ConnectionRuleContext &context)
@@ -539,8 +541,8 @@ constexpr Rule kConnectionRules[] = {
      "databases, sql server"},
     {"database.unsupported", Severity::Hint, checkEachConnection<checkUnsupportedDatabaseType>,
      "databases, servers"},
-    {"mysql.port.range", Severity::Error, checkEachConnection<checkDatabasePortRange>,
-     "databases, jdbc url", kBlocksAll},
+    {"mysql.port.range", Severity::Error, checkDatabasePortRange, "databases, jdbc url",
+     kBlocksAll},
     {"mysql.user.missing", Severity::Error, checkEachConnection<checkMissingDatabaseUser>,
      "databases, sign-in", kBlocksAll},
     {"mysql.url-options.secret", Severity::Error, checkEachConnection<checkPasswordInUrlOptions>,

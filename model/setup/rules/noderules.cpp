@@ -295,20 +295,6 @@ void checkMissingInstallationFolder(const ClusterPlan &plan, qsizetype index, Is
                    manualFix(Text::tr("Enter the folder that contains its product pack")));
 }
 
-void checkInstallationFolderIsAbsolute(const ClusterPlan &plan, qsizetype index, Issues &issues)
-{
-    const QString home = plan.nodes[index].home.trimmed();
-    if (home.isEmpty() || home.startsWith(u'/'))
-        return;
-    issues.add(nodePlanKey(index, "home"_L1),
-               Text::tr("The installation folder \"%1\" is not a full path").arg(home),
-               Text::tr("Scripts and the symbolic link need the full path."),
-               absolutePathFix(home, [index](ClusterPlan &changed, const QString &path) {
-                   if (index < changed.nodes.size())
-                       changed.nodes[index].home = path;
-               }));
-}
-
 /// Reports whitespace in the path of the installation folder. WSO2's start script does not quote
 /// the path, so the server would not start.
 void checkSpacesInInstallationFolder(const ClusterPlan &plan, qsizetype index, Issues &issues)
@@ -496,19 +482,6 @@ void checkNewNodeLacksTemplate(const RuleInput &input, Issues &issues)
     }
 }
 
-void checkJavaFolders(const RuleInput &input, Issues &issues)
-{
-    const auto check = [&issues](const QString &planKey, const QString &folder) {
-        if (!folder.trimmed().isEmpty() && !folder.trimmed().startsWith(u'/'))
-            issues.add(planKey, Text::tr("The Java folder \"%1\" is not a full path").arg(folder),
-                       Text::tr("The server is started from another folder."),
-                       manualFix(Text::tr("Enter the folder on the host that contains bin/java")));
-    };
-    check(u"cluster/javaHome"_s, input.plan.cluster.javaHome);
-    for (qsizetype i = 0; i < input.plan.nodes.size(); ++i)
-        check(nodePlanKey(i, "javaHome"_L1), input.plan.nodes[i].javaHome);
-}
-
 constexpr Rule kNodeRules[] = {
     {"node.id.invalid", Severity::Error, checkEachNode<checkInvalidNodeId>,
      "clustering, node names", kBlocksAll},
@@ -532,12 +505,11 @@ constexpr Rule kNodeRules[] = {
      "clustering, host names"},
     {"node.home.missing", Severity::Hint, checkEachNode<checkMissingInstallationFolder>,
      "launcher, installation folder"},
-    {"node.home.not-absolute", Severity::Error, checkEachNode<checkInstallationFolderIsAbsolute>,
-     "launcher, installation folder", kBlocksAll},
+    {"node.home.not-absolute", Severity::Error, checkForms, "launcher, installation folder",
+     kBlocksAll},
     {"node.home.blank", Severity::Error, checkEachNode<checkSpacesInInstallationFolder>,
      "launcher, installation folder", kBlocksAll},
-    {"java.home.not-absolute", Severity::Error, checkJavaFolders, "launcher, java_home",
-     kBlocksAll},
+    {"java.home.not-absolute", Severity::Error, checkForms, "launcher, java_home", kBlocksAll},
     {"node.folder.shared", Severity::Error, checkOverlappingLocalFolders, "launcher, process id",
      kBlocksWriting},
     {"node.heap-size.invalid", Severity::Error, checkEachNode<checkInvalidHeapSize>,

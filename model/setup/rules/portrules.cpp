@@ -57,11 +57,9 @@ Fix makeFreePortOffsetFix(const RuleInput &input, qsizetype index)
 
 void checkClusterPortRange(const RuleInput &input, Issues &issues)
 {
-    for (qsizetype i = 0; i < input.plan.nodes.size(); ++i)
-        if (!isValidPortNumber(input.plan.nodes[i].port))
-            issues.add(nodePlanKey(i, "port"_L1),
-                       Text::tr("%1 is not a valid port").arg(input.plan.nodes[i].port),
-                       Text::tr("Enter a port from 1 to 65535."), makeFreeClusterPortFix(input, i));
+    checkFormsWithFix(input, issues, [&input](const PlanValue &port) {
+        return makeFreeClusterPortFix(input, port.key.section(u'/', 1, 1).toInt());
+    });
 }
 
 void checkPortOffsetRange(const RuleInput &input, Issues &issues)

@@ -24,6 +24,7 @@ public:
     /// rule.
     void add(const QString &planKey, const QString &message, const QString &detail, Fix fix,
              IssueFlags flags = {});
+    QLatin1StringView ruleId() const;
 
 private:
     const Rule &m_rule;
@@ -40,6 +41,7 @@ struct RuleInput {
     QList<QList<EffectivePort>> ports;
     const PackInspectionResults &packs;
     QList<PlanValue> values;
+    QList<PlanValue> invalidValues; ///< The numbers and paths that their Setting::form refuses.
 
     /// Returns what was found in the installation folder of `node`, or nullptr if it was not
     /// inspected.
@@ -56,6 +58,13 @@ struct RuleInput {
     /// Returns the clean path of a node's `folder`, without symbolic links if it was inspected.
     QString realPath(const QString &folder) const;
 };
+
+/// Reports each invalid value whose Setting::form names the running rule. The fix restores the
+/// default of a number, or completes a path.
+void checkForms(const RuleInput &input, Issues &issues);
+/// Does the same as checkForms(), but takes the fixes from `makeFix`.
+void checkFormsWithFix(const RuleInput &input, Issues &issues,
+                       const std::function<Fix(const PlanValue &)> &makeFix);
 
 /// Returns a fix that selects a suitable JDBC driver found on this computer. If there is none, the
 /// fix is an instruction to download one.
@@ -88,6 +97,8 @@ struct Rule {
 /// Returns the row of the rule `id`, or nullptr if there is no such rule.
 const Rule *findRule(const QString &id);
 
+/// Returns the rule for the settings whose form names no rule of its own.
+std::span<const Rule> formRules();
 /// Returns the rules about the product, the deployment pattern, the roles and the cluster domain.
 std::span<const Rule> clusterRules();
 /// Returns the rules about each node's ID, address, host names, installation folder and database.

@@ -33,10 +33,10 @@ void checkTooManySparkMasters(const RuleInput &input, Issues &issues)
 
 void checkTooFewSparkMasters(const RuleInput &input, Issues &issues)
 {
-    if (input.plan.spark.masterCount < 1)
-        issues.add(u"spark/masterCount"_s, Text::tr("Spark needs at least one master"), {},
-                   makeFixForSparkMasterCount(
-                       std::clamp<qsizetype>(input.plan.nodesWith(Role::Analyzer).size(), 1, 2)));
+    checkFormsWithFix(input, issues, [&input](const PlanValue &) {
+        return makeFixForSparkMasterCount(
+            std::clamp<qsizetype>(input.plan.nodesWith(Role::Analyzer).size(), 1, 2));
+    });
 }
 
 void checkSingleSparkMaster(const RuleInput &input, Issues &issues)
@@ -45,17 +45,6 @@ void checkSingleSparkMaster(const RuleInput &input, Issues &issues)
         issues.add(u"spark/masterCount"_s, Text::tr("No standby Spark master"),
                    Text::tr("There are enough analyzers for two masters."),
                    makeFixForSparkMasterCount(2));
-}
-
-void checkSparkSymlinkIsAbsolute(const RuleInput &input, Issues &issues)
-{
-    const QString link = input.plan.spark.symbolicLink.trimmed();
-    if (!link.isEmpty() && !link.startsWith(u'/'))
-        issues.add(u"spark/symbolicLink"_s, Text::tr("\"%1\" is not a full path").arg(link),
-                   Text::tr("The link must have the same path on every analyzer."),
-                   absolutePathFix(link, [](ClusterPlan &plan, const QString &path) {
-                       plan.spark.symbolicLink = path;
-                   }));
 }
 
 /// The only analyzer whose installation folder differs from the one that most nodes have. Such a
@@ -179,8 +168,8 @@ constexpr Rule kSparkRules[] = {
     {"spark.master-count.too-few", Severity::Error, checkTooFewSparkMasters, "spark, masters",
      kBlocksAll},
     {"spark.master-count.single", Severity::Hint, checkSingleSparkMaster, "spark, masters"},
-    {"spark.symbolic-link.not-absolute", Severity::Error, checkSparkSymlinkIsAbsolute,
-     "spark, symbolic link", kBlocksAll},
+    {"spark.symbolic-link.not-absolute", Severity::Error, checkForms, "spark, symbolic link",
+     kBlocksAll},
     {"spark.symbolic-link.missing", Severity::Error, checkMissingSparkSymlink,
      "spark, symbolic link", kBlocksAll,
      IssueFlag::OnlyForStartedServers | IssueFlag::UnequalFolders},

@@ -7,16 +7,6 @@ namespace das {
 
 namespace {
 
-void checkSshPort(const RuleInput &input, Issues &issues)
-{
-    const int port = input.plan.ssh.port;
-    if (port < 0 || port > 65535)
-        issues.add(u"ssh/port"_s, Text::tr("%1 is not a valid SSH port").arg(port),
-                   Text::tr("A port is a number from 1 to 65535."),
-                   {Text::tr("Use the port from your SSH configuration"),
-                    [](ClusterPlan &plan) { plan.ssh.port = 0; }});
-}
-
 /// Reports the settings that SshTransport would refuse. The rules for the nodes' addresses are
 /// stricter than SshTransport, so the addresses are not checked again here.
 void checkSshValues(const RuleInput &input, Issues &issues)
@@ -27,21 +17,10 @@ void checkSshValues(const RuleInput &input, Issues &issues)
                    manualFix(value.remedy));
 }
 
-void checkTimeout(const RuleInput &input, Issues &issues)
-{
-    constexpr int kSecondsPerDay = 86400;
-    const int seconds = input.plan.ssh.timeoutSeconds;
-    if (seconds < 1 || seconds > kSecondsPerDay)
-        issues.add(u"ssh/timeoutSeconds"_s, Text::tr("%1 is not a valid time limit").arg(seconds),
-                   Text::tr("The time limit is a number of seconds from 1 to 86400."),
-                   {Text::tr("Use the default time limit"),
-                    [](ClusterPlan &plan) { plan.ssh.timeoutSeconds = SshPlan().timeoutSeconds; }});
-}
-
 constexpr Rule kSshRules[] = {
-    {"ssh.port.range", Severity::Error, checkSshPort, "launcher, ssh settings", kBlocksAll},
+    {"ssh.port.range", Severity::Error, checkForms, "launcher, ssh settings", kBlocksAll},
     {"ssh.name.invalid", Severity::Error, checkSshValues, "launcher, ssh settings", kBlocksAll},
-    {"ssh.timeout.range", Severity::Error, checkTimeout, "launcher, ssh settings", kBlocksAll},
+    {"ssh.timeout.range", Severity::Error, checkForms, "launcher, ssh settings", kBlocksAll},
 };
 
 } // namespace

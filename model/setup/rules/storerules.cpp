@@ -78,12 +78,8 @@ void checkZooKeeperCountIsOdd(const RuleInput &input, Issues &issues)
 
 void checkZooKeeperPortRange(const RuleInput &input, Issues &issues)
 {
-    if (usesHBase(input) && !isValidPortNumber(input.plan.eventStore.zookeeperPort))
-        issues.add(u"eventStore/zookeeperPort"_s,
-                   Text::tr("%1 is not a valid port").arg(input.plan.eventStore.zookeeperPort),
-                   Text::tr("Enter a port from 1 to 65535."),
-                   {Text::tr("Use 2181"),
-                    [](ClusterPlan &plan) { plan.eventStore.zookeeperPort = 2181; }});
+    if (usesHBase(input))
+        checkForms(input, issues);
 }
 
 void checkHBaseMasterFormat(const RuleInput &input, Issues &issues)
@@ -203,13 +199,8 @@ void checkUnusedHdfsSettings(const RuleInput &input, Issues &issues)
 
 void checkDfsDataDirIsAbsolute(const RuleInput &input, Issues &issues)
 {
-    const QString folder = input.plan.eventStore.dfsDataDir.trimmed();
-    if (!usesHdfs(input) || folder.isEmpty() || folder.startsWith(u'/'))
-        return;
-    issues.add(u"eventStore/dfsDataDir"_s, Text::tr("\"%1\" is not a full path").arg(folder), {},
-               absolutePathFix(folder, [](ClusterPlan &plan, const QString &path) {
-                   plan.eventStore.dfsDataDir = path;
-               }));
+    if (usesHdfs(input))
+        checkForms(input, issues);
 }
 
 /// Reports short Hadoop host names, such as "hadoop1", for which the plan has no /etc/hosts entry.
@@ -307,14 +298,6 @@ void checkLoopbackHostEntries(const RuleInput &input, Issues &issues)
                        manualFix(Text::tr("Enter the address, as seen from the nodes")));
 }
 
-void checkNegativeEventRetention(const RuleInput &input, Issues &issues)
-{
-    if (const int days = input.plan.eventStore.eventRetentionDays; days < 0)
-        issues.add(u"eventStore/keepDays"_s, Text::tr("%1 is not a valid number of days").arg(days),
-                   Text::tr("The servers would delete all events."),
-                   manualFix(Text::tr("Enter the number of days to keep events")));
-}
-
 void checkEventRetentionTooShort(const RuleInput &input, Issues &issues)
 {
     if (input.plan.eventStore.eventRetentionDays == 1)
@@ -354,8 +337,7 @@ void checkPurgingOnMyIsam(const RuleInput &input, Issues &issues)
 }
 
 constexpr Rule kEventStoreRules[] = {
-    {"purging.days.range", Severity::Error, checkNegativeEventRetention, "event store, purging",
-     kBlocksAll},
+    {"purging.days.range", Severity::Error, checkForms, "event store, purging", kBlocksAll},
     {"purging.days.few", Severity::Warning, checkEventRetentionTooShort, "event store, purging"},
     {"purging.myisam", Severity::Warning, checkPurgingOnMyIsam, "databases, kinds of table"},
     {"purging.all-tables", Severity::Hint, checkPurgingDeletesSparkResults,

@@ -20,12 +20,12 @@ DAS_LOGGING_CATEGORY(lcRules, "rules")
 namespace {
 
 /// Returns the rule tables of all topics, in the order in which they run.
-std::array<std::span<const Rule>, 15> allRuleTables()
+std::array<std::span<const Rule>, 16> allRuleTables()
 {
     return {clusterRules(),        nodeRules(),  portRules(),     connectionRules(),
             unusedKeyRules(),      jarRules(),   databaseRules(), eventStoreRules(),
             deploymentSyncRules(), sparkRules(), packRules(),     insecureDefaultsRules(),
-            keystoreRules(),       sshRules(),   textRules()};
+            keystoreRules(),       sshRules(),   textRules(),     formRules()};
 }
 
 /// Returns the position of each setting in the plan file, for sorting issues. The keys are paths
@@ -100,6 +100,11 @@ void Issues::add(const QString &planKey, const QString &message, const QString &
                      .flags = m_rule.flags | flags});
 }
 
+QLatin1StringView Issues::ruleId() const
+{
+    return QLatin1StringView(m_rule.id);
+}
+
 const PackInspectionResult *RuleInput::home(const NodePlan &node) const
 {
     const auto found = packs.homes.constFind(node.currentConfigurationPath());
@@ -150,8 +155,14 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
             plan.node(peer->id) != nullptr)
             planWithPeers.nodes[i].templateNodeId = peer->id;
     }
-    const RuleInput input{planWithPeers, profile, effectivePortsPerNode(plan, profile), packs,
-                          allPlanValues(plan)};
+    const QList<PlanValue> values = allPlanValues(plan);
+    QList<PlanValue> invalidValues;
+    std::ranges::copy_if(values, std::back_inserter(invalidValues), [](const PlanValue &value) {
+        const SettingForm &form = value.setting->form;
+        return form.kind != SettingForm::Kind::Text && !form.accepts(value.value);
+    });
+    const RuleInput input{planWithPeers, profile, effectivePortsPerNode(plan, profile),
+                          packs,         values,  invalidValues};
     QList<Issue> issues;
     for (const std::span<const Rule> table : allRuleTables()) {
         for (const Rule &rule : table) {

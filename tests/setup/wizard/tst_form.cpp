@@ -166,8 +166,8 @@ private slots:
         Form form(session);
         FormRow *row = form.addRow();
         QSpinBox *portSpinBox = row->addSpinBox(u"connections/*/port"_s, u"portEdit"_s);
-        QCheckBox *checkBox =
-            row->addCheckBox(u"deploymentSync/appendTenantId"_s, u"appendCheck"_s);
+        row->addSetting(u"deploymentSync/appendTenantId"_s, u"appendCheck"_s);
+        auto *checkBox = row->findChild<QCheckBox *>();
         QComboBox *comboBox = row->addComboBox(
             {.fieldKey = u"eventStore/kind"_s,
              .objectName = u"storeChoice"_s,

@@ -40,7 +40,7 @@ class Form;
 ///         {
 ///             m_form = addForm();
 ///             FormRow *row = m_form->addRow();
-///             row->addSpinBox(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
+///             row->addSetting(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
 ///             row->setExplanation(tr("One master is active, the others are on standby."));
 ///         }
 ///         StepStatus status() const override

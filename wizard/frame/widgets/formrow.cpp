@@ -82,6 +82,18 @@ FormRow::FormRow(Form &form) : m_form(form)
     m_belowFieldsLayout->addWidget(m_explanationLabel);
 }
 
+void FormRow::addSetting(const QString &fieldKey, const QString &objectName)
+{
+    const QString name = objectName.isEmpty() ? fieldKey : objectName;
+    const int type = valueAt(ClusterPlan(), fieldKey).value_or(PlanValue()).value.typeId();
+    if (type == QMetaType::Bool)
+        addCheckBox(fieldKey, name);
+    else if (type == QMetaType::Int)
+        addSpinBox(fieldKey, name);
+    else
+        addLineEdit({.fieldKey = fieldKey, .objectName = name});
+}
+
 QLineEdit *FormRow::addLineEdit(const LineEditSpec &field)
 {
     auto *edit = new QLineEdit;
@@ -127,7 +139,8 @@ QLineEdit *FormRow::addLineEdit(const LineEditSpec &field)
 QSpinBox *FormRow::addSpinBox(const QString &fieldKey, const QString &objectName)
 {
     auto *box = new QSpinBox;
-    box->setRange(settingForPlanKey(fieldKey)->minimum, settingForPlanKey(fieldKey)->maximum);
+    const SettingForm &form = settingForPlanKey(fieldKey)->form;
+    box->setRange(form.minimum, form.maximum);
     box->setLocale(QLocale::c()); // Use ASCII digits, as in the configuration files.
     box->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
     addSettingField(
@@ -154,7 +167,7 @@ QSpinBox *FormRow::addSpinBox(const QString &fieldKey, const QString &objectName
     return box;
 }
 
-QCheckBox *FormRow::addCheckBox(const QString &fieldKey, const QString &objectName)
+void FormRow::addCheckBox(const QString &fieldKey, const QString &objectName)
 {
     auto *box = new WrappingCheckBox(settingLabel(fieldKey), objectName,
                                      Text::tr(settingForPlanKey(fieldKey)->help));
@@ -167,7 +180,6 @@ QCheckBox *FormRow::addCheckBox(const QString &fieldKey, const QString &objectNa
                                 [&](ClusterPlan &plan) { setValueAt(plan, fieldKey, isChecked); });
         m_form.showIssues();
     });
-    return box;
 }
 
 QComboBox *FormRow::addComboBox(const ComboBoxSpec &field)

@@ -9,7 +9,6 @@
 #include <functional>
 
 class QAction;
-class QCheckBox;
 class QComboBox;
 class QGridLayout;
 class QLabel;
@@ -71,9 +70,11 @@ public:
 
     explicit FormRow(Form &form);
 
+    /// Adds the field that suits the type of the setting `fieldKey`: a check box, a spin box or a
+    /// line edit. Its object name is the key, unless `objectName` is given.
+    void addSetting(const QString &fieldKey, const QString &objectName = {});
     QLineEdit *addLineEdit(const LineEditSpec &field);
     QSpinBox *addSpinBox(const QString &fieldKey, const QString &objectName);
-    QCheckBox *addCheckBox(const QString &fieldKey, const QString &objectName);
     QComboBox *addComboBox(const ComboBoxSpec &field);
     /// Adds the custom widget `field`, which edits the setting at the path `fieldKey`. `label` may
     /// be empty. `width` is the maximum width in characters. If `load` is given, it is called to
@@ -125,6 +126,7 @@ private:
     };
 
     /// Adds `field` with the label and help text of the setting at `fieldKey`.
+    void addCheckBox(const QString &fieldKey, const QString &objectName);
     void addSettingField(const QString &fieldKey, const QString &objectName, QWidget *field,
                          qreal width, const FieldLoader &load);
     QVariant settingValue(const ClusterPlan &plan, const QString &fieldKey) const;

@@ -107,10 +107,10 @@ void AccessPanel::addFields()
     connect(m_checkButton, &QPushButton::clicked, &m_hostCheck, &NodeCheck::checkHosts);
 
     row = m_form->addAdvancedRow();
-    row->addLineEdit({u"ssh/keyFile"_s, u"sshKeyFileEdit"_s});
-    row->addLineEdit({u"ssh/jumpHost"_s, u"sshJumpHostEdit"_s});
+    row->addSetting(u"ssh/keyFile"_s, u"sshKeyFileEdit"_s);
+    row->addSetting(u"ssh/jumpHost"_s, u"sshJumpHostEdit"_s);
     row->addSpinBox(u"ssh/port"_s, u"sshPortEdit"_s)->setSpecialValueText(tr("Not set"));
-    m_form->addAdvancedRow()->addCheckBox(u"cluster/closeEventPorts"_s, u"closeEventPortsCheck"_s);
+    m_form->addAdvancedRow()->addSetting(u"cluster/closeEventPorts"_s, u"closeEventPortsCheck"_s);
 }
 
 /// Opens the section when the plan gets its first setting for SSH. The user may close it again.

@@ -194,7 +194,7 @@ void DatabasesPage::addMoreOptions()
     });
     m_form->addAdvancedRow()->addWidgetBelow(m_separateUsersCheckBox);
     m_useInnoDbRow = m_form->addAdvancedRow();
-    m_useInnoDbRow->addCheckBox(u"eventStore/innoDb"_s, u"innoDbCheck"_s);
+    m_useInnoDbRow->addSetting(u"eventStore/innoDb"_s, u"innoDbCheck"_s);
 
     FormRow *row = m_form->addAdvancedRow();
     QPushButton *addButton = row->addButton(tr("&Add connection"), u"addConnectionButton"_s);

@@ -136,7 +136,7 @@ void ServerRows::addHostRow()
                                 connectionNamed(plan, m_connectionName).host =
                                     withRangesExpanded(text);
                             }});
-    m_hostRow->addSpinBox(connectionPlanKey("port"_L1), u"mysqlPortEdit"_s);
+    m_hostRow->addSetting(connectionPlanKey("port"_L1), u"mysqlPortEdit"_s);
     m_hostRow->addLineEdit(
         {.fieldKey = connectionPlanKey("service"_L1),
          .objectName = u"databaseServiceEdit"_s,
@@ -192,7 +192,7 @@ void ServerRows::addUrlRow()
 void ServerRows::addCredentialRows()
 {
     m_userAndPasswordRow = m_form.addRow();
-    m_userAndPasswordRow->addLineEdit({connectionPlanKey("user"_L1), u"mysqlUserEdit"_s});
+    m_userAndPasswordRow->addSetting(connectionPlanKey("user"_L1), u"mysqlUserEdit"_s);
     m_passwordFields = {
         new PasswordField(m_session, kDatabasePasswordName, u"mysqlPasswordEdit"_s),
         new PasswordField(m_session, kDatabasePasswordName, u"accountsPasswordEdit"_s)};

@@ -48,8 +48,8 @@ DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     addRepositoryRows();
     addSvnCommitNodeRow();
     m_svnWidgets.append(m_form->addAdvancedSection(tr("Tenant folders, client libraries")));
-    m_form->addAdvancedRow()->addCheckBox(u"deploymentSync/appendTenantId"_s,
-                                          u"appendTenantIdCheck"_s);
+    m_form->addAdvancedRow()->addSetting(u"deploymentSync/appendTenantId"_s,
+                                         u"appendTenantIdCheck"_s);
     addJarRow();
     m_connectionTestPanel = addConnectionPanel(ServiceId::Subversion);
     auto *missingJars = new MissingJars(*this, session, MissingJars::Kind::SvnLibraries);

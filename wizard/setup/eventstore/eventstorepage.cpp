@@ -216,7 +216,7 @@ void EventStorePage::addZooKeeperQuorumRow()
 void EventStorePage::addAdvancedRows()
 {
     m_advancedSection = m_form->addAdvancedSection(tr("ZooKeeper port, HBase master, host names"));
-    m_form->addAdvancedRow()->addSpinBox(u"eventStore/zookeeperPort"_s, u"zookeeperPortEdit"_s);
+    m_form->addAdvancedRow()->addSetting(u"eventStore/zookeeperPort"_s, u"zookeeperPortEdit"_s);
     m_form->addAdvancedRow()->addLineEdit({.fieldKey = u"eventStore/hbaseMaster"_s,
                                            .objectName = u"hbaseMasterEdit"_s,
                                            .width = kHostFieldWidthChars,

@@ -171,7 +171,7 @@ void NodesPage::addAdvancedFields()
 {
     m_form->addAdvancedSection();
     FormRow *row = m_form->addAdvancedRow();
-    row->addLineEdit({u"cluster/domain"_s, u"clusterDomainEdit"_s});
+    row->addSetting(u"cluster/domain"_s, u"clusterDomainEdit"_s);
     row->setExplanation(tr("Nodes with the same domain form one cluster."));
 
     row = m_form->addAdvancedRow();
@@ -196,24 +196,24 @@ void NodesPage::addAdvancedFields()
                       .placeholder = tr("The Java of the server's user")});
 
     row = m_form->addAdvancedRow();
-    row->addSpinBox(u"cluster/failoverSeconds"_s, u"failoverSecondsEdit"_s);
+    row->addSetting(u"cluster/failoverSeconds"_s, u"failoverSecondsEdit"_s);
     row->addSecondaryLabel(u"failoverUnitLabel"_s)->setText(tr("seconds"));
     row->setExplanation(
         tr("If a host stops responding, the other nodes take over after this time."));
 
     row = m_form->addAdvancedRow();
-    row->addSpinBox(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
+    row->addSetting(u"spark/masterCount"_s, u"sparkMasterCountEdit"_s);
     m_analyzerCountLabel = row->addSecondaryLabel(u"sparkAnalyzersLabel"_s);
     row->setExplanation(
         tr("One master is active, the others are on standby. Use at most one per analyzer."));
 
     row = m_form->addAdvancedRow();
-    row->addLineEdit({u"spark/symbolicLink"_s, u"sparkSymbolicLinkEdit"_s});
+    row->addSetting(u"spark/symbolicLink"_s, u"sparkSymbolicLinkEdit"_s);
     row->setExplanation(tr("On every node, this link leads to the installation folder."));
 
     m_eventProcessorPersistenceRow = m_form->addAdvancedRow();
-    m_eventProcessorPersistenceRow->addCheckBox(u"eventProcessor/persistence"_s,
-                                                u"persistenceCheck"_s);
+    m_eventProcessorPersistenceRow->addSetting(u"eventProcessor/persistence"_s,
+                                               u"persistenceCheck"_s);
     m_eventProcessorPersistenceRow->setExplanation(
         tr("The active receiver saves its state every 15 minutes. A restart can bring back an old "
            "state."));

@@ -50,7 +50,7 @@ SecurityForm::SecurityForm(PlanSession &session, PlanPage &page)
     auto *keyPairRows = new KeyPairRows(*this);
     addGap();
     addAdvancedSection(tr("Keep the present password or key, or use your own keystore"));
-    addAdvancedRow()->addCheckBox(u"security/ownAdminLogin"_s, u"ownAdminPasswordCheck"_s);
+    addAdvancedRow()->addSetting(u"security/ownAdminLogin"_s, u"ownAdminPasswordCheck"_s);
     keyPairRows->addAdvancedRows(page);
     fillPasswordRow(addAdvancedRow(), tr("Keystore password"), kKeystorePasswordName,
                     u"keystorePassword"_s);
