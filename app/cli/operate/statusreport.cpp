@@ -19,7 +19,7 @@ QStringList detailsWithLogTime(const NodeDiagnosis &node)
 {
     QStringList details = node.details;
     if (node.state == ServerState::Unknown && node.observedAt.isValid() &&
-        !node.hasIssue("node.unreachable"_L1))
+        !node.hasIssue(kUnreachableNodeIssues))
         details.append(
             Text::tr("the log ends at %1").arg(node.observedAt.toString(u"yyyy-MM-dd HH:mm:ss"_s)));
     return details;

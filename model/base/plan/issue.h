@@ -50,8 +50,9 @@ enum class PlanUse : quint8 {
 Q_DECLARE_FLAGS(PlanUses, PlanUse)
 Q_DECLARE_OPERATORS_FOR_FLAGS(PlanUses)
 
-/// A fact about the issues of a validation rule. Code decides by these, and not by an ID.
-enum class IssueFlag : quint16 {
+/// A fact about the issues of a validation rule or of an import. Code decides by these, and not by
+/// an ID.
+enum class IssueFlag : quint32 {
     AboutFiles = 1 << 0, ///< The rule judges the files of a product pack or an installation folder.
     UnreadableFile = 1 << 1, ///< The cause is a file that cannot be read or edited.
     MissingJar = 1 << 2,     ///< The nodes would lack a JDBC driver or an SVN client library.
@@ -69,7 +70,13 @@ enum class IssueFlag : quint16 {
     SharedHost = 1 << 12,        ///< Another address for the node would end the issue too.
     UnlistedHost =
         1 << 13, ///< The last part of Issue::where is a host that the nodes may not find.
-    LeftToImport = 1 << 14, ///< An import has its own check for this, or accepts it.
+    LeftToImport = 1 << 14,       ///< An import has its own check for this, or accepts it.
+    AboutQuorum = 1 << 15,        ///< A server outside the plan counts for the quorum.
+    AboutStandalone = 1 << 16,    ///< The issue says that the only node is a standalone server.
+    AlsoWithoutCluster = 1 << 17, ///< An issue of an import that concerns a standalone server too.
+    AboutNewNode = 1 << 18,       ///< The issue holds only if the node does not exist yet.
+    UnknownMember = 1 << 19,      ///< A node lists a cluster member that is no node of the plan.
+    UnconfirmedSshUser = 1 << 20, ///< Only the plan that one node has stored names the SSH user.
 };
 Q_DECLARE_FLAGS(IssueFlags, IssueFlag)
 Q_DECLARE_OPERATORS_FOR_FLAGS(IssueFlags)

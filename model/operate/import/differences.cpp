@@ -78,8 +78,14 @@ bool haveAllNodesSameValue(const NodeValues &nodeValues)
 void ImportState::addIssue(const ImportedInstallation &home, const FileLocation &place,
                            const IssueDraft &draft)
 {
-    issues.append({draft.id, draft.severity, home.nodePlanKey(), draft.message, draft.detail,
-                   Fix{draft.fix}, place});
+    issues.append({.id = draft.id,
+                   .severity = draft.severity,
+                   .where = home.nodePlanKey(),
+                   .message = draft.message,
+                   .detail = draft.detail,
+                   .fix = {.label = draft.fix},
+                   .place = place,
+                   .flags = draft.flags});
 }
 
 bool ImportState::hasIssueAt(const FileLocation &place) const

@@ -18,14 +18,16 @@ void checkConfigurationFiles(ImportState &state, const ImportedInstallation &hom
         state.addIssue(home, {home.path + u'/' + path, 0},
                        {u"import.file.missing"_s, Text::tr("%1 has no %2").arg(home.id, path),
                         Text::tr("Every pack of %1 contains it.").arg(state.profile.title),
-                        Text::tr("Copy it from the pack")});
+                        Text::tr("Copy it from the pack"), Severity::Error,
+                        IssueFlag::AlsoWithoutCluster});
     for (const auto &[ignoredElement, effectiveLineNumber] : home.duplicateElements) {
         if (!state.hasIssueAt(ignoredElement.place))
             state.addIssue(home, ignoredElement.place,
                            {u"import.value.twice"_s,
                             Text::tr("%1: %2 exists twice").arg(home.id, ignoredElement.text),
                             Text::tr("The product uses line %1.").arg(effectiveLineNumber),
-                            Text::tr("Remove the other one"), Severity::Warning});
+                            Text::tr("Remove the other one"), Severity::Warning,
+                            IssueFlag::AlsoWithoutCluster});
     }
     for (const ConfigValue &key : home.roles.testFlag(Role::Analyzer)
                                       ? home.sparkKeysWithoutSeparator
@@ -47,7 +49,7 @@ void checkConfigurationFiles(ImportState &state, const ImportedInstallation &hom
                      "The first is in %1, line %2. The server then loads no further datasource.")
                      .arg(firstDatasourceWithName->place.file,
                           QString::number(firstDatasourceWithName->place.line)),
-                 Text::tr("Remove one of them")});
+                 Text::tr("Remove one of them"), Severity::Error, IssueFlag::AlsoWithoutCluster});
     }
 }
 
@@ -63,12 +65,14 @@ void reportMissingDatasource(ImportState &state, const ImportedInstallation &hom
                          Text::tr("%1: %2 has no datasource").arg(home.id, dependentComponentName),
                          Text::tr("The element is missing or misspelled."),
                          Text::tr(
-                             "Enter a datasource; the Review page and `das-setup diff` show where")}
+                             "Enter a datasource; the Review page and `das-setup diff` show where"),
+                         Severity::Error, IssueFlag::AlsoWithoutCluster}
             : IssueDraft{u"import.datasource.missing"_s,
                          Text::tr("%1: %2 uses the datasource \"%3\", which is missing")
                              .arg(home.id, dependentComponentName, name.text),
                          Text::tr("It may be in a comment, or have another name."),
-                         Text::tr("Enter an existing datasource")});
+                         Text::tr("Enter an existing datasource"), Severity::Error,
+                         IssueFlag::AlsoWithoutCluster});
 }
 
 QString fixTextForUnsharedDatabase(const ImportedInstallation &home, const QString &databaseKey)
@@ -126,7 +130,8 @@ void checkRecordStores(ImportState &state, const ImportedInstallation &home)
                 {u"import.datasource.unused"_s,
                  Text::tr("%1: no store uses the datasource %2").arg(home.id, source.name),
                  Text::tr("The events do not go to HBase."),
-                 Text::tr("Enter it in analytics-config.xml, or remove it")});
+                 Text::tr("Enter it in analytics-config.xml, or remove it"), Severity::Error,
+                 IssueFlag::AlsoWithoutCluster});
     }
 }
 
@@ -166,7 +171,8 @@ void checkRegistryMounts(ImportState &state, const ImportedInstallation &home)
                             Text::tr("%1 mounts %2 twice").arg(home.id, mount.path.text),
                             Text::tr("The first is in line %1. The registry then does not start.")
                                 .arg(firstMountPlace.line),
-                            Text::tr("Remove one of the two")});
+                            Text::tr("Remove one of the two"), Severity::Error,
+                            IssueFlag::AlsoWithoutCluster});
     }
     // Report a wrong <cacheId> in registry.xml only as a hint, because the server ignores that
     // element if <dbConfig> is set (facts: registry, cacheid).
@@ -262,7 +268,8 @@ void checkNodeConfigurations(ImportState &state)
         if (home.sentFiles != nullptr && !home.sentFiles->isRunning)
             state.addIssue(home, {home.sentFiles->location(), 0},
                            {u"import.node.stopped"_s, Text::tr("%1 is not running").arg(home.id),
-                            QString(), Text::tr("Deploy the plan to start it"), Severity::Warning});
+                            QString(), Text::tr("Deploy the plan to start it"), Severity::Warning,
+                            IssueFlag::AlsoWithoutCluster});
     }
 }
 

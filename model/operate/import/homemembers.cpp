@@ -97,7 +97,9 @@ IssueDraft unknownMemberIssue(const QString &id, const QString &endpoint)
     return {u"import.member.unknown"_s,
             Text::tr("%1 has the member %2, which was not imported").arg(id, endpoint),
             Text::tr("Its installation folder is missing here, or the address is wrong."),
-            Text::tr("Import its installation folder too, or remove the member")};
+            Text::tr("Import its installation folder too, or remove the member"),
+            Severity::Error,
+            IssueFlag::UnknownMember};
 }
 
 void checkMemberList(ImportState &state, const ImportedInstallation &home,

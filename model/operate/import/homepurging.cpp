@@ -35,7 +35,7 @@ void checkPurgedTables(ImportState &state, const ImportedInstallation &home)
                       "deletes nothing."),
              Text::tr("List the tables in purge-include-tables, or enter the days to keep events "
                       "on the Event store page (eventStore.keepDays in the plan file)"),
-             Severity::Warning});
+             Severity::Warning, IssueFlag::AlsoWithoutCluster});
     else if (tables == kPurgeAllTablesPatterns &&
              plannedPurgedTables(state.profile) != kPurgeAllTablesPatterns)
         state.addIssue(
@@ -45,7 +45,7 @@ void checkPurgedTables(ImportState &state, const ImportedInstallation &home)
              Text::tr("The dashboards lose their history together with the raw events."),
              Text::tr("Enter the days to keep events on the Event store page (eventStore.keepDays "
                       "in the plan file). That purges only the tables of raw events"),
-             Severity::Warning});
+             Severity::Warning, IssueFlag::AlsoWithoutCluster});
 }
 
 } // namespace

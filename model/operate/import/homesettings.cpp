@@ -29,10 +29,13 @@ void storeValueInPlan(ImportState &state, const QString &planKey,
     if (currentPlanValue.value.typeId() == QMetaType::Int)
         setValueAt(state.plan, planKey, -1);
     state.issues.append(
-        {u"import.value"_s, Severity::Error, planKey,
-         Text::tr("A plan cannot contain the value \"%1\"").arg(configuredValue.text),
-         Text::tr("The product does not accept it either, or replaces it at the start."),
-         Fix{Text::tr("Correct it there, or enter it in the plan")}, configuredValue.place});
+        {.id = u"import.value"_s,
+         .where = planKey,
+         .message = Text::tr("A plan cannot contain the value \"%1\"").arg(configuredValue.text),
+         .detail = Text::tr("The product does not accept it either, or replaces it at the start."),
+         .fix = {.label = Text::tr("Correct it there, or enter it in the plan")},
+         .place = configuredValue.place,
+         .flags = IssueFlag::ExplainsOthers | IssueFlag::AlsoWithoutCluster});
 }
 
 void importMajorityValue(ImportState &state, const QString &planKey, const NodeValues &nodeValues,

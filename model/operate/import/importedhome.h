@@ -76,6 +76,7 @@ struct IssueDraft {
     QString detail;
     QString fix;
     Severity severity = Severity::Error;
+    IssueFlags flags = {};
 };
 
 /// The working state that all steps of the import read and extend.

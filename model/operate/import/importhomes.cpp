@@ -40,10 +40,14 @@ void omitTieBreakerServer(ImportState &state)
         return;
     state.tieBreakerServerEndpoint = tieBreakerNode->endpoint;
     state.issues.append(
-        {u"import.member.quorum"_s, Severity::Hint, u"nodes"_s,
-         Text::tr("%1 only counts for the quorum").arg(state.tieBreakerServerEndpoint),
-         Text::tr("DAS Setup does not change this server or the member lists."),
-         Fix{Text::tr("Nothing to do")}, FileLocation{tieBreakerNode->inspection.path}});
+        {.id = u"import.member.quorum"_s,
+         .severity = Severity::Hint,
+         .where = u"nodes"_s,
+         .message = Text::tr("%1 only counts for the quorum").arg(state.tieBreakerServerEndpoint),
+         .detail = Text::tr("DAS Setup does not change this server or the member lists."),
+         .fix = {.label = Text::tr("Nothing to do")},
+         .place = {.file = tieBreakerNode->inspection.path},
+         .flags = IssueFlag::AboutQuorum});
     state.homes.erase(tieBreakerNode);
 }
 
@@ -81,7 +85,8 @@ PackInspectionResults addNodesToPlan(ImportState &state)
                            {u"import.home.stock"_s,
                             Text::tr("%1 is an original %2").arg(home.id, state.profile.title),
                             Text::tr("It is not configured for a cluster."),
-                            Text::tr("Configure it, or do not import it")});
+                            Text::tr("Configure it, or do not import it"), Severity::Error,
+                            IssueFlag::ExplainsOthers});
     }
     state.homes.removeIf(isUnconfigured);
     return folderInspections;
@@ -98,11 +103,10 @@ void addValidationIssues(ImportState &state, const PackInspectionResults &folder
     for (Issue &issue : validate(state.plan, &state.profile, folderInspections)) {
         const QString node = issue.where.section(u'/', 0, 1);
         const auto isSameIssue = [&](const Issue &reportedIssue) {
-            return (reportedIssue.id == "import.home.stock"_L1 && reportedIssue.where == node) ||
-                   (reportedIssue.id == "import.value"_L1 && reportedIssue.where == issue.where) ||
-                   (reportedIssue.id == "import.standalone"_L1 &&
-                    issue.id == "cluster.standalone"_L1) ||
-                   (reportedIssue.id == "import.member.quorum"_L1 && issue.id == "pack.quorum"_L1);
+            return (reportedIssue.has(IssueFlag::ExplainsOthers) &&
+                    (reportedIssue.where == node || reportedIssue.where == issue.where)) ||
+                   (reportedIssue.flags & issue.flags)
+                       .testAnyFlags(IssueFlag::AboutQuorum | IssueFlag::AboutStandalone);
         };
         issue.place = state.fileLocationByPlanKey.value(
             issue.where, state.fileLocationByPlanKey.value(node + u"/home"_s));
@@ -129,16 +133,12 @@ void importStandaloneServer(ImportState &state)
     // A plan marks a standalone server by the address 127.0.0.1 (see isStandalone()).
     state.plan.nodes.first().ip = u"127.0.0.1"_s;
     state.plan.spark.masterCount = 1;
-    static const QStringList keptIds{u"import.datasource.missing"_s, u"import.datasource.twice"_s,
-                                     u"import.datasource.unnamed"_s, u"import.datasource.unused"_s,
-                                     u"import.file.missing"_s,       u"import.mount.twice"_s,
-                                     u"import.node.stopped"_s,       u"import.purging.all-tables"_s,
-                                     u"import.purging.differs"_s,    u"import.purging.no-table"_s,
-                                     u"import.value.twice"_s,        u"import.value"_s};
-    state.issues.removeIf([](const Issue &issue) { return !keptIds.contains(issue.id); });
+    state.issues.removeIf(
+        [](const Issue &issue) { return !issue.has(IssueFlag::AlsoWithoutCluster); });
     state.addIssue(home, home.settingValue(u"clustering.enable"_s).place,
                    {u"import.standalone"_s, Text::tr("%1 is a standalone server").arg(home.id),
-                    QString(), Text::tr("To create a cluster, add a second node"), Severity::Hint});
+                    QString(), Text::tr("To create a cluster, add a second node"), Severity::Hint,
+                    IssueFlag::AboutStandalone});
 }
 
 /// Opens an installation folder. If `product` is named, a part of a folder is enough.
@@ -205,7 +205,7 @@ void reportPartialHomes(ImportState &state)
         }
         state.issues.removeIf([&](const Issue &issue) {
             return issue.flags.testFlags(IssueFlag::MissingJar | IssueFlag::AboutFiles) ||
-                   (issue.severity == Severity::Hint && issue.id != "import.standalone"_L1 &&
+                   (issue.severity == Severity::Hint && !issue.has(IssueFlag::AboutStandalone) &&
                     paths.contains(issue.place.file));
         });
         for (Issue &issue : state.issues) {
@@ -312,7 +312,7 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
         if (hasStoredPlan) {
             // A node of the stored plan that was not read is no new one.
             state.issues.removeIf(
-                [](const Issue &issue) { return issue.id == "node.like.missing"_L1; });
+                [](const Issue &issue) { return issue.has(IssueFlag::AboutNewNode); });
         } else {
             for (const ImportedInstallation &home : std::as_const(state.homes))
                 state.plan.nodes[home.nodeIndex].importedSettings +=

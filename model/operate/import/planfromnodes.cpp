@@ -103,7 +103,8 @@ void removeUntrustedSignIn(ImportState &state, const Homes &witnesses, SshPlan &
              .detail = Text::tr("It is not in the plan, because no other node confirms it. Use it "
                                 "only if that is your user (ssh/user in the plan file)."),
              .fix = {Text::tr("Use this SSH user"),
-                     [user = ssh.user](ClusterPlan &plan) { plan.ssh.user = user; }}});
+                     [user = ssh.user](ClusterPlan &plan) { plan.ssh.user = user; }},
+             .flags = IssueFlag::UnconfirmedSshUser});
     if (!needsSsh || !isUserConfirmed)
         ssh.user.clear();
     if (!needsSsh || !doAllName(&SshPlan::owner))
@@ -126,8 +127,7 @@ void replacePlan(ImportState &state, const ClusterPlan &plan)
         return newNodeKeys.value(node, node) + key.sliced(node.size());
     };
     // The files match the plan, so each member that they list is one of its nodes.
-    state.issues.removeIf(
-        [](const Issue &issue) { return issue.id == "import.member.unknown"_L1; });
+    state.issues.removeIf([](const Issue &issue) { return issue.has(IssueFlag::UnknownMember); });
     for (Issue &issue : state.issues)
         issue.where = renumbered(issue.where);
     const QMap<QString, FileLocation> locations = std::exchange(state.fileLocationByPlanKey, {});

@@ -183,7 +183,7 @@ Result<ImportedCluster> RemoteImport::import(const QString &product, const QStri
         enterSignIn(cluster->plan.ssh, m_user, m_homes);
         // The user has just signed in, which is better evidence than a stored plan.
         cluster->issues.removeIf(
-            [](const Issue &issue) { return issue.id == "import.ssh-user"_L1; });
+            [](const Issue &issue) { return issue.has(IssueFlag::UnconfirmedSshUser); });
         cluster->issues = m_issues + cluster->issues;
         std::ranges::stable_sort(cluster->issues, std::ranges::greater{}, &Issue::severity);
     }

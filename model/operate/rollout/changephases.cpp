@@ -142,8 +142,8 @@ Result<> diagnoseCluster(Rollout &run)
 Result<> checkClusterAfterDeployment(Rollout &run)
 {
     for (const NodeDiagnosis &node : std::as_const(run.diagnosis.nodes)) {
-        for (const Issue &issue : node.issues) {
-            if (issue.id == kDroppedIndexerIssueId || issue.id == kUnownedShardsIssueId)
+        for (const ClusterIssue &issue : node.issues) {
+            if (issue.isIn(kDroppedIndexerIssueId) || issue.isIn(kUnownedShardsIssueId))
                 run.fail(node.node, {issue.message, issue.fix.label});
         }
     }

@@ -79,11 +79,9 @@ bool needsFullStop(const ClusterIssue &issue)
 {
     // If the master has missed the end of its application, only the failing executors show it
     // (facts: spark, stopping worker).
-    static constexpr std::array kIds{kLostApplicationIssueId,       "spark.stopped"_L1,
-                                     "spark.no-master"_L1,          "spark.executors"_L1,
-                                     kClosedShardIssueId,           "index.sender-dead"_L1,
-                                     "receiver.first-is-standby"_L1};
-    return !issue.isPast && std::ranges::count(kIds, issue.id) > 0;
+    constexpr IssueSet kNeedsFullStop{
+        "spark.no-application spark.stopped spark.no-master spark.executors index.writer-closed index.sender-dead receiver.first-is-standby"_L1};
+    return !issue.isPast && issue.isIn(kNeedsFullStop);
 }
 
 QList<ClusterIssue> findFaultsThatNeedFullStop(const ClusterDiagnosis &diagnosis)

@@ -62,6 +62,8 @@ constexpr auto kDatabaseOutageIssues =
     "database.unreachable database.pool store.database-lookup users.store metrics.refused registry.errors"_L1;
 constexpr auto kSplitBrainSigns =
     "member.left member.missing cluster.two-coordinators cluster.two-leaders"_L1;
+/// The nodes with these issues are in a part of a split cluster too, but they alone prove no split.
+constexpr auto kSplitBrainEffects = "ha.two-active"_L1;
 constexpr auto kServiceOutages =
     "service.database service.zookeeper service.hbase-master service.hbase-region-server service.hdfs service.hdfs-datanode service.subversion"_L1;
 /// Several nodes can have one of these errors for the same reason.
@@ -158,7 +160,7 @@ void mergeSignsOfSplitBrain(QList<ClusterIssue> &issues, const ClusterDiagnosis 
         return;
     QStringList parts;
     for (const ClusterIssue &issue : std::as_const(issues)) {
-        if (!isSign(issue) && issue.id != "ha.two-active"_L1)
+        if (!isSign(issue) && !issue.isIn(kSplitBrainEffects))
             continue;
         QStringList members = QStringList(issue.node) + diagnosis.find(issue.node)->members;
         members.sort();

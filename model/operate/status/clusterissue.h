@@ -33,6 +33,12 @@ struct IssueSet {
     ErrorSubjects subjects;
 };
 
+inline constexpr IssueSet kUnreachableNodeIssues{"node.unreachable"_L1};
+inline constexpr IssueSet kMissingLogIssues{"log.missing"_L1};
+inline constexpr IssueSet kUnfinishedStartIssues{"start.unfinished"_L1};
+inline constexpr IssueSet kClosedPortIssues{"port.closed"_L1};
+inline constexpr IssueSet kStoppedSparkIssues{"spark.stopped"_L1};
+
 /// An issue of a running cluster.
 struct ClusterIssue : Issue {
     ClusterIssue() = default;

@@ -180,7 +180,7 @@ ClusterDiagnosis ClusterMonitor::diagnoseState() const
     for (NodeDiagnosis &node : diagnosis.nodes) {
         const std::optional<DeploymentLock> &lock = m_state.find(node.node)->lock;
         for (ClusterIssue &issue : node.issues) {
-            if (lock && (issue.isError() || issue.id == "start.unfinished"_L1))
+            if (lock && (issue.isError() || issue.isIn(kUnfinishedStartIssues)))
                 issue.fix.label =
                     Text::tr("Wait for the deployment that has locked the node (%1), or run it "
                              "again if it was interrupted. If the issue remains: %2")

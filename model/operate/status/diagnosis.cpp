@@ -94,7 +94,7 @@ void addFailoverDetails(const LogFacts &log, const NodeLogAssessment &assessment
         addDetail(log.haRole, isActiveReceiver ? Text::tr("active receiver since %1")
                                                : Text::tr("standby receiver since %1"));
     }
-    if (node.hasIssue("spark.stopped"_L1)) {
+    if (node.hasIssue(kStoppedSparkIssues)) {
         node.details.append(Text::tr("Spark has stopped"));
     } else if (assessment.isSparkLeader && !log.clusteringDisabledLine.isKnown()) {
         node.sparkFailoverState = FailoverState::Active;
@@ -137,7 +137,7 @@ ClusterFunctions observedFunctions(const ClusterPlan &plan, const NodeState &sta
                                    const LogFacts &log, const NodeDiagnosis &node)
 {
     using enum ClusterFunction;
-    const bool arePortsOpen = state.openPorts && !node.hasIssue("port.closed"_L1);
+    const bool arePortsOpen = state.openPorts && !node.hasIssue(kClosedPortIssues);
     const bool isActiveReceiver =
         storesEvents(log) && (log.haRole.isKnown() || !isHaWorker(plan, *plan.node(node.node)));
     const bool runsSparkAlone =
@@ -166,7 +166,8 @@ NodeDiagnosis diagnoseNode(const ProductProfile &profile, const ClusterPlan &pla
     node.lacksFirstStart = node.state == ServerState::Stopped && state.isInstalled &&
                            state.indexId.isEmpty() && !facts.first.isKnown();
     if (state.failure) {
-        node.issues.removeIf([](const Issue &issue) { return issue.id == "log.missing"_L1; });
+        node.issues.removeIf(
+            [](const ClusterIssue &issue) { return issue.isIn(kMissingLogIssues); });
         node.issues.prepend({{.id = u"node.unreachable"_s,
                               .message = state.failure->cause,
                               .fix = {state.failure->remedy}},
@@ -262,13 +263,13 @@ bool NodeDiagnosis::hasError() const
     return std::ranges::any_of(issues, &ClusterIssue::isError);
 }
 
-bool NodeDiagnosis::hasIssue(QLatin1StringView id) const
+bool NodeDiagnosis::hasIssue(const IssueSet &set) const
 {
     return std::ranges::any_of(issues, [&](const ClusterIssue &cause) {
         const auto isWanted = [&](const ClusterIssue &issue) {
-            return issue.id == id && issue.node == node;
+            return issue.isIn(set) && issue.node == node;
         };
-        return cause.id == id || std::ranges::any_of(cause.consequences, isWanted);
+        return cause.isIn(set) || std::ranges::any_of(cause.consequences, isWanted);
     });
 }
 

@@ -58,8 +58,8 @@ struct NodeDiagnosis {
         return state != ServerState::Unknown && state != ServerState::Unreachable;
     }
     bool hasError() const;
-    /// Returns true if the node has the issue `id`, also as a consequence of another one.
-    bool hasIssue(QLatin1StringView id) const;
+    /// Returns true if the node has the issue of `set`, also as a consequence of another one.
+    bool hasIssue(const IssueSet &set) const;
     /// Returns true if the server was observed running and has no error.
     bool isWorking() const { return state == ServerState::Running && !hasError(); }
 };

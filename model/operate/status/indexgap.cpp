@@ -9,6 +9,8 @@ namespace das {
 
 namespace {
 
+/// Nothing that a server stores after its sender has died reaches the other indexers.
+constexpr auto kEndlessGapIssues = "index.sender-dead"_L1;
 /// These issues say nothing but that stored events were left out of the index.
 constexpr auto kLostIndexEntryIssues = "index.not-indexed index.batch-lost"_L1;
 /// An indexer with one of these issues may have lost entries too.
@@ -63,8 +65,7 @@ QList<TimeSpan> gapsCausedBy(const ClusterIssue &issue, bool isIndexer)
 {
     const TimeSpan period = certainPeriodOf(issue);
     QList<TimeSpan> gaps;
-    // Nothing that a server stores after its sender has died reaches the other indexers.
-    if (issue.id == "index.sender-dead"_L1)
+    if (issue.isIn(kEndlessGapIssues))
         gaps.append({period.from, {}});
     if (issue.isIn(kLostIndexEntryIssues) || (isIndexer && issue.isIn(kIndexerFailureIssues)))
         gaps.append(period);

@@ -55,6 +55,8 @@ constexpr FunctionRule kFunctionRules[] = {
 /// With one of these errors, a server does none of its jobs.
 constexpr auto kOutOfServiceIssues =
     "node.not-installed start.stopped start.aborted start.stuck start.suspended member.down"_L1;
+/// Lucene closes an index that it could not write (facts: event store, outages).
+constexpr auto kIssuesThatCloseIndex = "server.disk"_L1;
 /// These errors make every job of their node doubtful.
 constexpr IssueSet kGeneralIssues{"host.disk start.several"_L1, ErrorSubject::Process |
                                                                     ErrorSubject::Database |
@@ -84,9 +86,8 @@ void assessHarmToFunction(const FunctionRule &rule, QList<NodeDiagnosis> &nodes,
         for (ClusterIssue &issue : node.issues) {
             if (!issue.isError())
                 continue;
-            // Lucene closes an index that it could not write (facts: event store, outages).
             const bool breaksIndex =
-                rule.role == Role::Indexer && hasRole(node) && issue.id == "server.disk"_L1;
+                rule.role == Role::Indexer && hasRole(node) && issue.isIn(kIssuesThatCloseIndex);
             if (issue.isIn(rule.failsWith) || breaksIndex ||
                 (hasRole(node) && !isAnyNodeLeft && issue.isIn(kOutOfServiceIssues)))
                 issue.failingFunctions |= rule.function;

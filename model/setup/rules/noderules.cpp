@@ -517,7 +517,7 @@ constexpr Rule kNodeRules[] = {
     {"node.like.unknown", Severity::Error, checkEachNode<checkUnknownTemplateNode>,
      "files, own files of a node", kBlocksAll},
     {"node.like.missing", Severity::Warning, checkNewNodeLacksTemplate,
-     "files, own files of a node"},
+     "files, own files of a node", kBlocksNothing, IssueFlag::AboutNewNode},
     {"node.database.missing", Severity::Error, checkEachNode<checkMissingLocalRegistryDatabase>,
      "registry, local registry", kBlocksAll},
     {"node.database.invalid", Severity::Error, checkEachNode<checkInvalidLocalDatabaseName>,

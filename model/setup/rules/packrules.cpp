@@ -641,7 +641,7 @@ constexpr Rule kPackRules[] = {
     {"pack.membership", Severity::Warning, checkMissingMembershipSettings, "clustering, members",
      kBlocksNothing, IssueFlag::AboutFiles},
     {"pack.quorum", Severity::Hint, checkQuorumServerMissingFromPlan, "clustering, split brain",
-     kBlocksNothing, IssueFlag::AboutFiles},
+     kBlocksNothing, IssueFlag::AboutFiles | IssueFlag::AboutQuorum},
     {"pack.mount", Severity::Warning, checkIgnoredConfigRegistryDatabase,
      "registry, changed mounts", kBlocksNothing, IssueFlag::AboutFiles},
     {"pack.mount-target", Severity::Warning, checkIgnoredConfigMountTarget,

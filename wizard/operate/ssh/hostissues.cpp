@@ -20,6 +20,7 @@ struct HostMessageWording {
     /// Replaces the advice of the script. "%1" is the first value of the message.
     const char *advice = nullptr;
     bool dependsOnServices = false;
+    bool isAboutJava = false; ///< True if a suitable JDK of the host resolves the issue.
 };
 
 constexpr const char *kUnsuitableJava = QT_TRANSLATE_NOOP("das", "Java is not suitable");
@@ -29,10 +30,17 @@ constexpr const char *kPortInUse = QT_TRANSLATE_NOOP("das", "A port is in use");
 constexpr const char *kNameNotResolved = QT_TRANSLATE_NOOP("das", "A name does not resolve");
 
 constexpr std::array kHostMessageWordings{
-    HostMessageWording{"other-java", kUnsuitableJava, "cluster/javaHome",
-                       QT_TRANSLATE_NOOP("das", "A suitable JDK is in %1.")},
-    HostMessageWording{"no-java", kUnsuitableJava, "cluster/javaHome",
-                       QT_TRANSLATE_NOOP("das", "Install a suitable JDK, and enter its folder.")},
+    HostMessageWording{.id = "other-java",
+                       .summary = kUnsuitableJava,
+                       .planKey = "cluster/javaHome",
+                       .advice = QT_TRANSLATE_NOOP("das", "A suitable JDK is in %1."),
+                       .isAboutJava = true},
+    HostMessageWording{
+        .id = "no-java",
+        .summary = kUnsuitableJava,
+        .planKey = "cluster/javaHome",
+        .advice = QT_TRANSLATE_NOOP("das", "Install a suitable JDK, and enter its folder."),
+        .isAboutJava = true},
     HostMessageWording{"uncreatable-folder", kFolderNotWritable, "ssh/owner"},
     HostMessageWording{"unwritable", kFolderNotWritable, "nodes/%1/home"},
     HostMessageWording{"unknown-user", QT_TRANSLATE_NOOP("das", "User does not exist"),
@@ -103,8 +111,7 @@ HostIssue issueForHostMessage(const HostCheckMessage &message, const HostCheck &
         const QString advice = Text::tr(wording->advice).replace("%1"_L1, message.values.value(0));
         issue.detail = (withFullStop(message.problem) + u' ' + advice).trimmed();
     }
-    if ((message.id == "other-java"_L1 || message.id == "no-java"_L1) &&
-        !check.suitableJava.isEmpty()) {
+    if (wording->isAboutJava && !check.suitableJava.isEmpty()) {
         issue.remedy = HostIssue::Remedy::UseJdk;
         issue.remedyValue = check.suitableJava;
     } else if (wording->planKey != nullptr) {
