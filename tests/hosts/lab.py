@@ -19,6 +19,7 @@ import tempfile
 import termios
 import threading
 import time
+import zipfile
 
 ADMIN_PASSWORD = 'Sesame42'
 ADMIN_ID = 2001
@@ -240,7 +241,8 @@ class Lab:
         hosts = hosts or self.hosts
         folder = self.work / 'plan'
         driver = folder / 'mysql-connector-java-5.1.49.jar'
-        driver.write_text('driver')
+        with zipfile.ZipFile(driver, 'w') as jar:
+            jar.writestr(zipfile.ZipInfo('content'), 'driver')
         plan = json.loads((folder / 'sample.dasplan').read_text())
         plan['nodes'] = [dict(id=host.name, ip=host.address, home='/opt/das', port=4000, portOffset=0, database=f'das{host.name}',
                               roles=['receiver', 'indexer', 'analyzer', 'dashboard'] if index < 2 else ['indexer'],

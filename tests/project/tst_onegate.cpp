@@ -18,6 +18,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QScopeGuard>
 #include <QTemporaryDir>
 
 namespace das::tst_onegate {
@@ -52,7 +53,7 @@ QString createPack(const QDir &folder, const QString &name, const QString &produ
 }
 
 /// Returns a mistake for each error that only the files show.
-QList<FileMistake> fileMistakes()
+QList<FileMistake> errorsInFiles()
 {
     QList<FileMistake> rows;
     const auto add = [&rows](const QString &ruleId, const FileMutation &change) {
@@ -68,6 +69,14 @@ QList<FileMistake> fileMistakes()
     });
     add(u"sync.client-jars.no-bundle"_s, [](ClusterPlan &plan, const QDir &folder) {
         plan.deploymentSync.clientJars[0] = createJar(folder, u"svnkit-all-1.8.7.wso2v1.jar"_s);
+    });
+    add(u"jar.damaged"_s, [](ClusterPlan &plan, const QDir &folder) {
+        plan.connection().driverJar = createJar(folder, u"mysql-connector-java-5.1.49.jar"_s);
+        QFile::resize(plan.connection().driverJar, 100);
+    });
+    add(u"jar.damaged"_s, [](ClusterPlan &plan, const QDir &folder) {
+        plan.deploymentSync.clientJars[0] =
+            createFile(folder, u"svnkit-all-1.8.7.wso2v1.jar"_s, "<html>Not found</html>");
     });
     add(u"keystore.unusable"_s, [](ClusterPlan &plan, const QDir &folder) {
         plan.security.keystore =
@@ -106,6 +115,165 @@ QList<FileMistake> fileMistakes()
         }
     });
     return rows;
+}
+
+/// Gives the node at `index` a folder with the original files.
+QDir createNodeFolder(ClusterPlan &plan, const QDir &folder, qsizetype index = 0)
+{
+    NodePlan &node = plan.nodes[index];
+    node.localFolder = createPack(folder, node.id, plan.product);
+    return node.localFolder;
+}
+
+void replaceInFile(const QDir &folder, const QString &name, const QByteArray &before,
+                   const QByteArray &after)
+{
+    createFile(folder, name, readFile(folder.filePath(name)).value().replace(before, after));
+}
+
+/// Makes a node's folder look as if its server had run with these mounts of the registry.
+void addRegistryMounts(const QDir &home, const QByteArray &mounts)
+{
+    createFile(home, u"repository/logs/wso2carbon.log"_s, {});
+    replaceInFile(home, u"repository/conf/registry.xml"_s, "</wso2registry>",
+                  mounts + "</wso2registry>");
+}
+
+QByteArray registryMount(const QByteArray &path)
+{
+    return QByteArray(
+               R"(<mount path="PATH" overwrite="virtual"><instanceId>one</instanceId><targetPath>PATH</targetPath></mount>)")
+        .replace("PATH", path);
+}
+
+void installKeystore(const QDir &home, const QString &sampleName)
+{
+    createFile(home, u"repository/resources/security/wso2carbon.jks"_s,
+               test::sampleKeystore(sampleName));
+}
+
+/// Returns a mistake in the product pack for each warning and hint about it.
+QList<FileMistake> lesserMistakesInPack()
+{
+    QList<FileMistake> rows;
+    const auto add = [&rows](const QString &ruleId, const FileMutation &change) {
+        rows.append(
+            {.ruleId = ruleId, .change = [change](ClusterPlan &plan, const QDir & /*folder*/) {
+                 change(plan, plan.source);
+             }});
+    };
+    const auto addFile = [&add](const QString &ruleId, const QString &name,
+                                const QByteArray &bytes) {
+        add(ruleId, [name, bytes](ClusterPlan & /*plan*/, const QDir &pack) {
+            createFile(pack, name, bytes);
+        });
+    };
+    const auto addFileOfDas310 = [&add](const QString &ruleId, const QString &name,
+                                        const QByteArray &bytes) {
+        add(ruleId, [name, bytes](ClusterPlan &plan, const QDir &pack) {
+            plan.product = u"wso2das-3.1.0"_s;
+            plan.source = createPack(QFileInfo(pack.path()).dir(), u"other"_s, plan.product);
+            createFile(plan.source, name, bytes);
+        });
+    };
+    addFileOfDas310(u"pack.node-id"_s, u"repository/conf/analytics/my-node-id.dat"_s, "one");
+    addFile(u"pack.pid"_s, u"wso2carbon.pid"_s, "0");
+    addFileOfDas310(u"pack.hazelcast"_s, u"repository/conf/etc/hazelcast.xml"_s, "<hazelcast/>");
+    add(u"pack.datasources"_s, [](ClusterPlan & /*plan*/, const QDir &pack) {
+        const QDir folder(pack.filePath(u"repository/conf/datasources"_s));
+        QFile::copy(folder.filePath(u"master-datasources.xml"_s),
+                    folder.filePath(u"old-datasources.xml"_s));
+    });
+    addFile(u"pack.store-queries"_s, u"repository/conf/analytics/rdbms-config.xml"_s,
+            R"(<rdbms-configuration><database name="mysql"/></rdbms-configuration>)");
+    addFile(u"pack.configured"_s, u"das-setup/node.sh"_s, {});
+    add(u"pack.purging"_s,
+        [](ClusterPlan &plan, const QDir & /*pack*/) { plan.eventStore.eventRetentionDays = 0; });
+    add(u"pack.membership"_s, [](ClusterPlan &plan, const QDir & /*pack*/) {
+        plan.cluster.membership = Membership::KeepExisting;
+    });
+    add(u"pack.driver"_s,
+        [](ClusterPlan &plan, const QDir & /*pack*/) { plan.connection().driverJar.clear(); });
+    add(u"pack.svn-client"_s,
+        [](ClusterPlan &plan, const QDir & /*pack*/) { plan.deploymentSync.clientJars.clear(); });
+    add(u"pack.several-drivers"_s, [](ClusterPlan &plan, const QDir &pack) {
+        plan.connection().driverJar.clear();
+        createJar(pack, u"repository/components/lib/mysql-connector-java-5.1.38.jar"_s);
+        createJar(pack, u"repository/components/lib/mysql-connector-java-5.1.49.jar"_s);
+    });
+    add(u"pack.key"_s,
+        [](ClusterPlan &plan, const QDir & /*pack*/) { plan.security.keystore.clear(); });
+    add(u"pack.key-subject"_s, [](ClusterPlan &plan, const QDir &pack) {
+        plan.security.keystore.clear();
+        installKeystore(pack, u"lookalike.jks"_s);
+    });
+    return rows;
+}
+
+/// Returns a mistake in the folder of the first node for each warning and hint about such a folder.
+QList<FileMistake> lesserMistakesInNode()
+{
+    QList<FileMistake> rows;
+    const auto add = [&rows](const QString &ruleId, const FileMutation &change) {
+        rows.append({.ruleId = ruleId, .change = [change](ClusterPlan &plan, const QDir &folder) {
+                         change(plan, createNodeFolder(plan, folder));
+                     }});
+    };
+    const auto addKeystore = [&add](const QString &ruleId, const QString &sampleName) {
+        add(ruleId, [sampleName](ClusterPlan &plan, const QDir &home) {
+            plan.security.keystore.clear();
+            installKeystore(home, sampleName);
+        });
+    };
+    add(u"pack.key-password"_s, [](ClusterPlan &plan, const QDir &home) {
+        plan.security.keystore.clear();
+        replaceInFile(
+            home, u"repository/conf/carbon.xml"_s, "</Server>",
+            "<Security><KeyStore><Password>wso2carbon</Password></KeyStore></Security></Server>");
+    });
+    addKeystore(u"pack.keystore"_s, u"trust.jks"_s);
+    addKeystore(u"pack.certificate"_s, u"expired.jks"_s);
+    add(u"pack.home"_s, [](ClusterPlan & /*plan*/, const QDir &home) {
+        QFile::remove(home.filePath(u"repository/conf/registry.xml"_s));
+    });
+    add(u"pack.unseen"_s, [](ClusterPlan &plan, const QDir & /*home*/) {
+        plan.nodes[1].importedFrom = u"host:/opt/das"_s;
+    });
+    add(u"pack.quorum"_s, [](ClusterPlan &plan, const QDir &home) {
+        plan.nodes.resize(2);
+        replaceInFile(home, u"repository/conf/analytics/analytics-config.xml"_s,
+                      "</analytics-dataservice-configuration>",
+                      R"(<static-quorum enabled="true"/></analytics-dataservice-configuration>)");
+    });
+    add(u"pack.administrator"_s,
+        [](ClusterPlan & /*plan*/, const QDir &home) { addRegistryMounts(home, {}); });
+    add(u"pack.local-registry"_s,
+        [](ClusterPlan & /*plan*/, const QDir &home) { addRegistryMounts(home, {}); });
+    add(u"pack.mount"_s, [](ClusterPlan &plan, const QDir &home) {
+        plan.databases.configRegistry.name = u"configdb"_s;
+        addRegistryMounts(home,
+                          registryMount("/_system/config") + registryMount("/_system/governance"));
+    });
+    add(u"pack.mount-target"_s, [](ClusterPlan &plan, const QDir &home) {
+        plan.registry.configPath = u"/_system/other"_s;
+        addRegistryMounts(home, registryMount("/_system/config"));
+    });
+    add(u"pack.pools"_s, [](ClusterPlan & /*plan*/, const QDir &home) {
+        replaceInFile(home, u"repository/conf/datasources/analytics-datasources.xml"_s,
+                      "jdbc:h2:", "jdbc:mysql://db/");
+    });
+    add(u"pack.mail"_s, [](ClusterPlan &plan, const QDir &home) {
+        createNodeFolder(plan, QFileInfo(home.path()).dir(), 1);
+        createFile(
+            home, u"repository/conf/output-event-adapters.xml"_s,
+            R"(<outputEventAdaptersConfig><adapterConfig type="email"><property key="mail.smtp.from">das@example.com</property></adapterConfig></outputEventAdaptersConfig>)");
+    });
+    return rows;
+}
+
+QList<FileMistake> fileMistakes()
+{
+    return errorsInFiles() + lesserMistakesInPack() + lesserMistakesInNode();
 }
 
 QStringList errorIds(const QList<Issue> &issues)
@@ -151,7 +319,8 @@ class TestOneGate : public QObject {
     }
 
     /// Verifies that each way to deploy in the window is blocked by its `errors`, and by no others.
-    static void verifyWindow(const QString &planFile, QStringList errors)
+    /// The window must also list a `mistake` in the files, unless a page has its own place for it.
+    static void verifyWindow(const QString &planFile, QStringList errors, const Rule &mistake)
     {
         test::WizardDriver driver;
         QVERIFY_OK(driver.session().open(planFile));
@@ -160,6 +329,10 @@ class TestOneGate : public QObject {
         });
         driver.wizard().goToStep(u"review"_s);
         QTRY_COMPARE(errorIds(driver.session().issues()), errors);
+        if (mistake.flags.testFlag(IssueFlag::AboutFiles) &&
+            !mistake.flags.testAnyFlags(IssueFlag::MissingJar | IssueFlag::FollowsFromChoice))
+            QTRY_VERIFY(std::ranges::contains(driver.session().issues(),
+                                              QString::fromLatin1(mistake.id), &Issue::id));
         const QList<DeployTarget *> methods =
             driver.wizard().findChild<DeployPage *>()->deployMethods();
         QCOMPARE(methods.size(), 3);
@@ -172,11 +345,11 @@ class TestOneGate : public QObject {
     }
 
 private slots:
-    void each_error_about_files_has_a_mistake()
+    void each_rule_about_files_has_a_mistake()
     {
         for (const QString &id : ruleIds()) {
             const Rule &rule = *findRule(id);
-            if (rule.severity == Severity::Error && rule.flags.testFlag(IssueFlag::AboutFiles))
+            if (rule.flags.testFlag(IssueFlag::AboutFiles))
                 QVERIFY2(std::ranges::contains(fileMistakes(), id, &FileMistake::ruleId), rule.id);
         }
     }
@@ -195,7 +368,8 @@ private slots:
                        });
         }
         for (const FileMistake &mistake : fileMistakes())
-            QTest::newRow(qPrintable(mistake.ruleId)) << mistake.ruleId << mistake.change;
+            QTest::addRow("%d %s", ++number, qPrintable(mistake.ruleId))
+                << mistake.ruleId << mistake.change;
     }
     void all_ways_agree()
     {
@@ -211,7 +385,11 @@ private slots:
             plan.source = createPack(folder.path(), u"other"_s, plan.product);
         const QString file = createFile(folder.path(), u"plan.dasplan"_s, planToJson(plan));
 
-        const QStringList errors = errorIds(test::runCliCommand({u"check"_s, file, u"--json"_s}));
+        const test::CliRun check = test::runCliCommand({u"check"_s, file, u"--json"_s});
+        QVERIFY2(check.out.contains('"' + ruleId.toUtf8() + '"') ||
+                     !findRule(ruleId)->flags.testFlag(IssueFlag::AboutFiles),
+                 check.out.constData());
+        const QStringList errors = errorIds(check);
         QCOMPARE(errors.contains(ruleId), findRule(ruleId)->severity == Severity::Error);
         // No command has a password, so that one which passes the gate writes nothing either.
         verifyRefusal({u"bundle"_s, file, u"--out"_s, folder.filePath(u"zips"_s)}, PlanUse::Bundles,
@@ -219,7 +397,41 @@ private slots:
         verifyRefusal({u"deploy"_s, file, u"--local"_s, u"--dry-run"_s}, PlanUse::Folders, errors);
         verifyRefusal({u"deploy"_s, file, u"--user"_s, u"admin"_s}, PlanUse::Hosts, errors);
         QVERIFY(!QFileInfo::exists(folder.filePath(u"zips"_s)));
-        verifyWindow(file, errors);
+        verifyWindow(file, errors, *findRule(ruleId));
+    }
+
+    /// No rule sees this mistake. Each way finds it when it computes the changes.
+    void file_that_cannot_be_edited_stops_each_way()
+    {
+        const QTemporaryDir folder;
+        ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        plan.deploymentSync = {};
+        plan.cluster.timeZone =
+            u"UTC"_s; // This setting needs the java command of the start script.
+        plan.source = createPack(folder.path(), u"pack"_s, plan.product);
+        createFile(plan.source, u"bin/wso2server.sh"_s, "#!/bin/sh\nexit 0\n");
+        for (NodePlan &node : plan.nodes)
+            node.localFolder = folder.filePath(node.id);
+        const QString file = createFile(folder.path(), u"plan.dasplan"_s, planToJson(plan));
+        qputenv(kDatabasePasswordVariable, "password");
+        const auto forgetPassword = qScopeGuard(clearPasswordVariables);
+        for (const QStringList &command :
+             {QStringList{u"check"_s, file},
+              {u"bundle"_s, file, u"--out"_s, folder.filePath(u"zips"_s)},
+              {u"deploy"_s, file, u"--local"_s, u"--yes"_s}}) {
+            const test::CliRun run = test::runCliCommand(command);
+            const QByteArray output = run.out + run.err;
+            QVERIFY2(run.exitCode != ExitDone && output.contains("wso2server.sh"),
+                     output.constData());
+        }
+        QCOMPARE(QDir(folder.path()).entryList(QDir::Dirs | QDir::NoDotAndDotDot),
+                 QStringList{u"pack"_s});
+        test::WizardDriver driver;
+        QVERIFY_OK(driver.session().open(file));
+        driver.session().passwords().set(kDatabasePasswordName, u"password"_s);
+        driver.wizard().goToStep(u"review"_s);
+        driver.waitForDetail(u"wso2server.sh"_s);
+        QVERIFY(!driver.isNextEnabled());
     }
 };
 

@@ -3,6 +3,7 @@
 #include "base/pack/packsource.h"
 #include "base/plan/sampleplan.h"
 #include "base/support/fileio.h"
+#include "support/standinpack.h"
 
 namespace das::test {
 
@@ -195,7 +196,7 @@ ClusterPlan samplePlanWithFieldValue(const PlanTextField &field, const QString &
         // Create the file only if it is directly in `folder`, so that a test value such as
         // "../../x" cannot write elsewhere.
         if (jar.count(u'/') == folder.count(u'/') + 1)
-            static_cast<void>(writeFile(jar, "PK", kPublicFileMode));
+            static_cast<void>(writeFile(jar, standInJar(), kPublicFileMode));
     };
     createJarInFolder(plan.connection().driverJar);
     for (QString &jar : plan.deploymentSync.clientJars)

@@ -12,6 +12,7 @@
 #include "support/samplehomes.h"
 #include "support/samplekeystores.h"
 #include "support/standinjava.h"
+#include "support/standinpack.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -148,7 +149,7 @@ protected:
         qputenv("PATH", bin.toUtf8() + ':' + m_searchPath);
         m_plan.connection().driverJar = u"mysql-connector-java-5.1.49.jar"_s;
         QVERIFY_OK(
-            writeFile(m_pair->path(m_plan.connection().driverJar), "driver", kPublicFileMode));
+            writeFile(m_pair->path(m_plan.connection().driverJar), standInJar(), kPublicFileMode));
         QCOMPARE(runCliCommand({u"sample"_s, u"--out"_s, m_pair->path(u"sample"_s)}).exitCode, 0);
         m_plan.source = u"sample/wso2das-3.0.0-sample.zip"_s;
         for (NodePlan &node : m_plan.nodes)

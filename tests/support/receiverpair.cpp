@@ -4,6 +4,7 @@
 #include "base/plan/secrets.h"
 #include "base/support/fileio.h"
 #include "support/samplehomes.h"
+#include "support/standinpack.h"
 
 #include <QDir>
 
@@ -42,7 +43,7 @@ ReceiverPair::ReceiverPair()
     plan.nodes[1].ip = u"192.0.2.21"_s;
     plan.spark = {};
     plan.connection().user = u"first"_s;
-    createFile(u"mysql-connector-java-5.1.49.jar"_s, "driver");
+    createFile(u"mysql-connector-java-5.1.49.jar"_s, standInJar());
     plan.connection().driverJar = path(u"mysql-connector-java-5.1.49.jar"_s);
     plan.source = u"sample/wso2das-3.0.0-sample.zip"_s;
     if (runCliCommand({u"sample"_s, u"--out"_s, path(u"sample"_s)}).exitCode != 0)

@@ -41,6 +41,7 @@ const QString kCreateKeystoresScript =
     "key usage.jks das $jks -dname CN=usage -ext "
     "KeyUsage:critical=digitalSignature,keyEncipherment\n"
     "key expired.p12 1 -storetype PKCS12 -dname CN=old -startdate -600d\n"
+    "key expired.jks das $jks -dname CN=old -startdate -600d\n"
     "key keypass.jks das -storetype JKS -keypass Another-Secret -dname CN=keypass\n"
     "cp own.jks two.jks\n"
     "key two.jks example.com $jks -dname CN=second\n"

@@ -7,6 +7,7 @@
 #include "support/clirun.h"
 #include "support/networksandbox.h"
 #include "support/samplehomes.h"
+#include "support/standinpack.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -52,7 +53,7 @@ void SshCluster::start(const QStringList &nodes)
     plan.spark.masterCount = 1;
     plan.spark.symbolicLink = path(u"links/das"_s);
     QDir(m_folder.path()).mkpath(u"links"_s);
-    createFile(u"mysql-connector-java-5.1.49.jar"_s, "A deployment requires a JDBC driver.");
+    createFile(u"mysql-connector-java-5.1.49.jar"_s, standInJar());
     plan.connection().driverJar = path(u"mysql-connector-java-5.1.49.jar"_s);
     plan.cluster.javaHome = java.home();
     plan.ssh.keyFile = path(u"key"_s);

@@ -1,6 +1,7 @@
 #include "support/standinpack.h"
 
 #include "base/support/fileio.h"
+#include "setup/output/zipwriter.h"
 
 #include <QDir>
 #include <QFile>
@@ -307,6 +308,11 @@ void StandInPack::addEnterpriseIntegratorFiles()
         "        <Password>admin</Password>\n"
         "    </AnalyticServer>\n"
         "</BPSAnalytics>\n");
+}
+
+QByteArray standInJar(const QByteArray &content)
+{
+    return createZipInMemory({{.path = u"content"_s, .bytes = content}}).value();
 }
 
 } // namespace das::test

@@ -39,4 +39,7 @@ private:
     QMap<QString, PackFile> m_files;
 };
 
+/// Returns the bytes of a jar that has one file with `content`, and no manifest.
+QByteArray standInJar(const QByteArray &content = "driver");
+
 } // namespace das::test

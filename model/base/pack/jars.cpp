@@ -1,11 +1,13 @@
 #include "base/pack/jars.h"
 
 #include "base/pack/jardownloads.h"
+#include "base/pack/ziparchive.h"
 #include "base/pack/zippack.h"
 #include "base/plan/clusterplan.h"
 
 #include <QDir>
 #include <QDirIterator>
+#include <QFileInfo>
 #include <QRegularExpression>
 #include <QStandardPaths>
 
@@ -177,6 +179,7 @@ JarInfo identifyJar(const QString &path)
     const auto manifest = openZipPack(path).and_then([](const std::unique_ptr<PackSource> &pack) {
         return pack->read(u"META-INF/MANIFEST.MF"_s);
     });
+    jar.isDamaged = !manifest && QFileInfo::exists(path) && !openZip(path);
     if (!manifest || !*manifest)
         return jar;
     jar.wasManifestRead = true;

@@ -77,6 +77,7 @@ struct JarInfo {
     /// True if the jar was identified by its manifest, false if only its file name was used.
     bool wasManifestRead = false;
     bool isOsgiBundle = false; ///< True if the manifest declares an OSGi bundle.
+    bool isDamaged = false;    ///< True if the file exists, but cannot be opened as a zip.
 
     QString name() const; ///< Returns the file name without its folder.
     /// Returns whether the jar is MySQL Connector/J 8 or later, which has a different driver class.

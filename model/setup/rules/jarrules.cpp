@@ -114,26 +114,58 @@ void checkSvnKitIsOsgiBundle(const RuleInput &input, Issues &issues)
     }
 }
 
-/// Reports jars that cannot be read. Without this rule, the error would appear only when the jars
-/// are copied to a node bundle or an installation folder.
-void checkUnreadableJars(const RuleInput &input, Issues &issues)
+/// A jar that the plan names, and that has no manifest on this computer.
+struct UnidentifiedJar {
+    QString planKey;
+    QString path;
+    bool isDamaged = false;
+    Fix fix;
+};
+
+QList<UnidentifiedJar> findUnidentifiedJars(const RuleInput &input)
 {
-    const auto reportIfUnreadable = [&](const QString &planKey, const QString &path,
-                                        const Fix &fix) {
+    QList<UnidentifiedJar> jars;
+    const auto addIfUnidentified = [&](const QString &planKey, const QString &path,
+                                       const Fix &fix) {
         const auto jar = input.packs.jars.jarInfoByPathInPlan.constFind(path);
         if (!path.isEmpty() && jar != input.packs.jars.jarInfoByPathInPlan.constEnd() &&
             !jar->wasManifestRead)
-            issues.add(planKey, Text::tr("%1 cannot be read").arg(path),
-                       Text::tr("The file is missing, or not a jar file."), unusableJarFix(fix));
+            jars.append({.planKey = planKey,
+                         .path = path,
+                         .isDamaged = jar->isDamaged,
+                         .fix = unusableJarFix(fix)});
     };
     for (const DatabaseConnection &connection : input.plan.connections) {
-        const QString planKey = connectionPlanKey(connection, "driverJar"_L1);
         if (!awaitsDriverDownload(connection, input.packs.jars))
-            reportIfUnreadable(planKey, connection.driverJar, missingDriverFix(input, connection));
+            addIfUnidentified(connectionPlanKey(connection, "driverJar"_L1), connection.driverJar,
+                              missingDriverFix(input, connection));
     }
     if (input.plan.deploymentSync.kind == DeploymentSyncKind::Svn) {
         for (const QString &path : input.plan.deploymentSync.clientJars)
-            reportIfUnreadable(u"deploymentSync/clientJars"_s, path, missingSvnClientFix(input));
+            addIfUnidentified(u"deploymentSync/clientJars"_s, path, missingSvnClientFix(input));
+    }
+    return jars;
+}
+
+/// A missing jar is no error, because deployed nodes may have it already.
+void checkUnreadableJars(const RuleInput &input, Issues &issues)
+{
+    for (const UnidentifiedJar &jar : findUnidentifiedJars(input)) {
+        if (!jar.isDamaged)
+            issues.add(jar.planKey, Text::tr("%1 cannot be read").arg(jar.path),
+                       Text::tr("The file is missing, or not a jar file."), jar.fix);
+    }
+}
+
+/// Reports a file such as an interrupted download, which would replace a jar that works.
+void checkDamagedJars(const RuleInput &input, Issues &issues)
+{
+    for (const UnidentifiedJar &jar : findUnidentifiedJars(input)) {
+        if (jar.isDamaged)
+            issues.add(
+                jar.planKey, Text::tr("%1 is not a complete jar file").arg(jar.path),
+                Text::tr("The servers could not load it. Its download may have been interrupted."),
+                jar.fix);
     }
 }
 
@@ -185,6 +217,8 @@ constexpr Rule kJarRules[] = {
     {"mysql.url-options.ssl-mode", Severity::Error, checkDriverKnowsSslMode,
      "databases, server certificate", kBlocksWriting},
     {"jar.unreadable", Severity::Warning, checkUnreadableJars, "databases, drivers", kBlocksNothing,
+     IssueFlag::UnreadableJar},
+    {"jar.damaged", Severity::Error, checkDamagedJars, "databases, drivers", kBlocksWriting,
      IssueFlag::UnreadableJar},
     {"jar.several-drivers", Severity::Error, checkOneDriverForEachType, "databases, one driver",
      kBlocksWriting},

@@ -6,6 +6,7 @@
 #include "support/resultmacros.h"
 #include "support/samplekeystores.h"
 #include "support/scenario.h"
+#include "support/standinpack.h"
 #include "support/testmain.h"
 
 #include <QTest>
@@ -227,7 +228,8 @@ private slots:
     {
         addKeystore();
         m_pair->plan.connection().driverJar = m_pair->path(u"mysql-connector-java-5.1.49.jar"_s);
-        verify(runShell(u"echo driver >mysql-connector-java-5.1.49.jar"_s));
+        QVERIFY(
+            writeFile(m_pair->plan.connection().driverJar, test::standInJar(), kPublicFileMode));
         verify(m_pair->deploy());
         verify(
             runShell(u"rm *.jar *.jks; echo added >node1/repository/components/lib/added.jar"_s));

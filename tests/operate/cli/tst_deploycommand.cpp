@@ -11,6 +11,7 @@
 #include "support/receiverpair.h"
 #include "support/resultmacros.h"
 #include "support/scenario.h"
+#include "support/standinpack.h"
 #include "support/testmain.h"
 
 #include <QDir>
@@ -108,7 +109,7 @@ private slots:
         const QString bundle = u"dropins/mysql_connector_java_5.1.49_1.0.0.jar"_s;
         addJar(bundle);
         const QStringList before = jars();
-        m_pair->createFile(u"mysql-connector-j-8.0.33.jar"_s, "newer driver");
+        m_pair->createFile(u"mysql-connector-j-8.0.33.jar"_s, test::standInJar("newer driver"));
         m_pair->plan.connection().driverJar = m_pair->path(u"mysql-connector-j-8.0.33.jar"_s);
         const test::CliRun update = m_pair->run(u"deploy"_s);
         QVERIFY2(update.exitCode == ExitDone && (update.out + update.err).contains(bundle.toUtf8()),

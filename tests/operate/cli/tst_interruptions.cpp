@@ -9,6 +9,7 @@
 #include "support/samplehomes.h"
 #include "support/scenario.h"
 #include "support/standinjava.h"
+#include "support/standinpack.h"
 #include "support/testmain.h"
 
 #include <QDir>
@@ -149,7 +150,7 @@ private slots:
         m_folder = std::make_unique<QTemporaryDir>();
         m_plan = test::samplePlanWithHomes(m_folder->path(), {u"receiver1"_s, u"receiver2"_s});
         m_plan.spark = {};
-        createFile(u"mysql-connector-java-5.1.49.jar"_s, "driver");
+        createFile(u"mysql-connector-java-5.1.49.jar"_s, test::standInJar());
         m_plan.connection().driverJar = path(u"mysql-connector-java-5.1.49.jar"_s);
         m_plan.source = u"sample/wso2das-3.0.0-sample.zip"_s;
         QCOMPARE(test::runCliCommand({u"sample"_s, u"--out"_s, path(u"sample"_s)}).exitCode, 0);

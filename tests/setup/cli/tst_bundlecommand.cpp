@@ -7,6 +7,7 @@
 #include "support/clirun.h"
 #include "support/fixedbundletime.h"
 #include "support/resultmacros.h"
+#include "support/standinpack.h"
 #include "support/stock.h"
 #include "support/testmain.h"
 
@@ -453,7 +454,8 @@ private slots:
         QFETCH(const QString, prefix);
         QFETCH(const QString, homeFolder);
         QVERIFY(!writeSample().isEmpty());
-        QVERIFY_OK(writeFile(path(u"mysql-connector-java-5.1.49.jar"_s), "jar", kPublicFileMode));
+        QVERIFY_OK(writeFile(path(u"mysql-connector-java-5.1.49.jar"_s), test::standInJar(),
+                             kPublicFileMode));
         const auto restoreHome = qScopeGuard([home = qgetenv("HOME")] { qputenv("HOME", home); });
         qputenv("HOME", path(homeFolder).toLocal8Bit());
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
@@ -463,7 +465,7 @@ private slots:
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
         QCOMPARE(readZipEntry(path(u"out/receiver1.zip"_s),
                               u"repository/components/lib/mysql-connector-java-5.1.49.jar"_s),
-                 QByteArray("jar"));
+                 test::standInJar());
     }
 
     void dash_is_refused_as_the_name_of_an_output_file()

@@ -60,12 +60,13 @@ class TestDrivers : public QObject {
     }
     void choose(const QString &name, const QString &folder = u"chosen"_s)
     {
-        createFile(folder + u'/' + name, name.toUtf8());
+        createFile(folder + u'/' + name, test::standInJar(name.toUtf8()));
         m_plan.connection().driverJar = path(folder + u'/' + name);
     }
     void addJar(const QString &folder, const QString &name) const
     {
-        createFile(folder + u'/' + profile().driverFolder + u'/' + name, name.toUtf8());
+        createFile(folder + u'/' + profile().driverFolder + u'/' + name,
+                   test::standInJar(name.toUtf8()));
     }
     /// Writes the OSGi bundles of node1's jars, as a starting server does.
     void startServer(const QByteArray &content = "first start") const
@@ -152,7 +153,7 @@ private slots:
         verify(undo());
         QCOMPARE(jarsOf(), before);
         QCOMPARE(readFile(path(u"node1/repository/components/lib/"_s + kOldDriver)).value(),
-                 kOldDriver.toUtf8());
+                 test::standInJar(kOldDriver.toUtf8()));
     }
 
     void newer_driver_replaces_the_one_of_an_earlier_deployment_data() { addWays(); }
@@ -254,7 +255,7 @@ private slots:
         const auto useJars = [this](const QStringList &names, const QString &folder) {
             m_plan.deploymentSync.clientJars.clear();
             for (const QString &name : names) {
-                createFile(folder + u'/' + name, name.toUtf8());
+                createFile(folder + u'/' + name, test::standInJar(name.toUtf8()));
                 m_plan.deploymentSync.clientJars.append(path(folder + u'/' + name));
             }
         };

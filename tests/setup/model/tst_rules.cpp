@@ -301,8 +301,10 @@ void TestRules::every_rule_has_a_test_row()
     // This rule needs a pack, so tst_packrules tests it.
     testedRuleIds.insert(u"security.admin-password"_s);
     // The rules about the content of jars are tested in tst_jars.
-    testedRuleIds +=
-        {u"jar.unreadable"_s, u"mysql.driver-jar.not-a-driver"_s, u"sync.client-jars.no-bundle"_s};
+    testedRuleIds += {u"jar.unreadable"_s, u"jar.damaged"_s, u"mysql.driver-jar.not-a-driver"_s,
+                      u"sync.client-jars.no-bundle"_s};
+    // Each setting with a form names another rule so far.
+    testedRuleIds.insert(u"setting.invalid"_s);
     // The rules about the plan's keystore are tested in tst_keyscommand.
     for (const QString &id : ruleIds())
         QVERIFY2(test::isPackContentRule(id) || id.startsWith("keystore."_L1) ||
