@@ -45,14 +45,18 @@ add_library(das_wizard_setup STATIC
     frame/session/fixinwindow.cpp
     frame/session/folderscanner.cpp
     frame/session/generatedpasswords.cpp
+    frame/session/inspectedfiles.cpp
+    frame/session/planissues.cpp
     frame/session/planrecovery.cpp
     frame/session/plansession.cpp
     frame/session/recentplans.cpp
     frame/session/rememberedpasswords.cpp
     frame/session/sandboxrun.cpp
     frame/session/sessioninput.cpp
+    frame/session/sessionpasswords.cpp
     frame/session/signinguard.cpp
     frame/session/startplan.cpp
+    frame/session/visitedsteps.cpp
     frame/steps/servicestatus.cpp
     frame/steps/stepmodel.cpp
     frame/steps/stepnames.cpp
@@ -123,6 +127,7 @@ add_library(das_wizard_setup STATIC
     setup/deploy/folderfield.cpp
     setup/deploy/foldertable.cpp
     setup/deploy/localdeploytarget.cpp
+    setup/deploy/mainbutton.cpp
     setup/deploy/missingview.cpp
     setup/deploy/readinesspanel.cpp
     setup/deploy/resultview.cpp

@@ -106,7 +106,7 @@ int main(int argc, char *argv[])
     }
     // Without these, typing on the Review page would enter them, and repeat the comparison.
     for (const auto &name : {kDatabasePasswordName, kSvnPasswordName, kAdminPasswordName})
-        session.setSecret(name, QStringLiteral("sample"));
+        session.passwords().set(name, QStringLiteral("sample"));
     // The addresses of the plan do not exist, so neither a test nor ssh may contact them.
     session.connectionTests().disableAutomaticTests();
     qputenv("PATH", {});

@@ -328,10 +328,10 @@ class TestOneGate : public QObject {
             return findRule(id)->flags.testFlag(IssueFlag::PendingKeystore);
         });
         driver.wizard().goToStep(u"review"_s);
-        QTRY_COMPARE(errorIds(driver.session().issues()), errors);
+        QTRY_COMPARE(errorIds(driver.session().issues().ofRules()), errors);
         if (mistake.flags.testFlag(IssueFlag::AboutFiles) &&
             !mistake.flags.testAnyFlags(IssueFlag::MissingJar | IssueFlag::FollowsFromChoice))
-            QTRY_VERIFY(std::ranges::contains(driver.session().issues(),
+            QTRY_VERIFY(std::ranges::contains(driver.session().issues().ofRules(),
                                               QString::fromLatin1(mistake.id), &Issue::id));
         const QList<DeployTarget *> methods =
             driver.wizard().findChild<DeployPage *>()->deployMethods();

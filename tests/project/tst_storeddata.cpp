@@ -269,7 +269,8 @@ private slots:
         PlanSession session;
         QVERIFY_OK(session.open(planFile()));
         QVERIFY(session.shouldRecomputeDefaults());
-        QVERIFY(session.isStepVisited(u"nodes"_s) && !session.isStepVisited(u"review"_s));
+        QVERIFY(session.visitedSteps().contains(u"nodes"_s) &&
+                !session.visitedSteps().contains(u"review"_s));
         QCOMPARE(rememberedBundleFolder(session), u"/srv/orders/bundles"_s);
     }
 

@@ -138,7 +138,8 @@ private:
         DAS_RUN_STEP(driver().waitForDetail(u"5 services respond"_s));
         QTRY_VERIFY(driver().isNextEnabled() && connectionTests().counts().runningCount == 0);
         takePicture(u"review"_s);
-        QCOMPARE(errorAndWarningCountText(countIssues(driver().session().allIssues())), QString());
+        QCOMPARE(errorAndWarningCountText(countIssues(driver().session().issues().all())),
+                 QString());
         driver().showTab(ReviewTab::Files);
         takePicture(u"files"_s);
         driver().next();
@@ -166,7 +167,7 @@ private:
         QVERIFY_OK(writeFile(log, readFile(log).value().replace("Started Spark CLIENT", "-"),
                              kPublicFileMode));
         // With this password, the page would ask for the REST API, which the stand-ins lack.
-        driver().session().setSecret(kAdminPasswordName, {});
+        driver().session().passwords().set(kAdminPasswordName, {});
         driver().wizard().goToStep(u"cluster"_s);
         QTRY_COMPARE(driver().headline(), u"The cluster works"_s);
         // The other pages now warn about the stand-ins, so the picture omits their list.

@@ -66,7 +66,7 @@ public:
         wizard.resize(kDefaultWindowSize);
         wizard.show();
         for (const QString &id : wizard.stepIds()) {
-            session.markStepVisited(id);
+            session.visitedSteps().add(id);
             QVERIFY(wizard.goToStep(id));
             QTRY_VERIFY(wizard.page(id)->status().state != State::Running);
             settleLayouts();

@@ -37,8 +37,8 @@ public:
     QString nodeAddress(const QString &node) const { return plan().node(node)->ip; }
     void enterPasswords()
     {
-        driver.session().setSecret(kDatabasePasswordName, u"mysql-pass"_s);
-        driver.session().setSecret(kSvnPasswordName, u"svn-pass"_s);
+        driver.session().passwords().set(kDatabasePasswordName, u"mysql-pass"_s);
+        driver.session().passwords().set(kSvnPasswordName, u"svn-pass"_s);
         QTRY_VERIFY2_WITH_TIMEOUT(page()->isComplete(), qPrintable(page()->reasonNotReady()),
                                   kBackgroundWorkTimeoutMs);
         nodes.prepareForDeployment(deploymentInputFromSession(driver.session()));

@@ -82,7 +82,7 @@ private slots:
         QCOMPARE(user.connectionTests().counts(services).targetCount, 2);
         QCOMPARE(user.connectionTests().counts(services).untestedOrFailedCount, 0);
         QCOMPARE(user.connectionTests().counts(services).passedWithWarningsCount, 0);
-        QCOMPARE(errorAndWarningCountText(countIssues(driver.session().allIssues())), QString());
+        QCOMPARE(errorAndWarningCountText(countIssues(driver.session().issues().all())), QString());
         QTRY_VERIFY_WITH_TIMEOUT(driver.isNextEnabled(), kSandboxTimeoutMs);
         driver.showTab(ReviewTab::Files);
         ++user.clickCount;
@@ -102,7 +102,7 @@ private slots:
         QVERIFY(user.clickCount <= 3);
         QCOMPARE(driver.dialogs().shownDialogTexts, QStringList());
 
-        QCOMPARE(errorAndWarningCountText(countIssues(driver.session().allIssues())), QString());
+        QCOMPARE(errorAndWarningCountText(countIssues(driver.session().issues().all())), QString());
         for (const QString &step : driver.wizard().stepIds()) {
             const State state = driver.wizard().page(step)->status().state;
             QVERIFY2(state != State::Warning && state != State::Error, qPrintable(step));
@@ -129,14 +129,14 @@ private slots:
         startSandbox();
         PlanSession &session = user.driver().session();
         const QString password = QString::fromLatin1(test::kSampleKeystorePassword);
-        session.setSecret(kKeystorePasswordName, password);
+        session.passwords().set(kKeystorePasswordName, password);
         session.update({}, [&session](ClusterPlan &plan) {
             test::addSampleKeystore(plan, QFileInfo(session.filePath()).path());
         });
         QVERIFY_OK(session.save(session.filePath()));
         user.sandbox().stop();
         startSandbox();
-        QCOMPARE(session.secrets().value(kKeystorePasswordName), password);
+        QCOMPARE(session.passwords().all().value(kKeystorePasswordName), password);
     }
 
     void missing_program_is_shown_in_the_banner_and_the_plan_stays()

@@ -180,10 +180,10 @@ private:
 
     void window_asks_if_the_password_of_the_nodes_is_refused()
     {
-        m_driver->session().setSecret(kDatabasePasswordName, u"db-Passw0rd"_s);
+        m_driver->session().passwords().set(kDatabasePasswordName, u"db-Passw0rd"_s);
         reviewHeapSize(u"940m"_s);
         deployAndDecline(u"Access denied"_s);
-        m_driver->session().setSecrets({});
+        m_driver->session().passwords().setAll({});
     }
 
     void window_asks_if_the_database_stops_during_the_review()

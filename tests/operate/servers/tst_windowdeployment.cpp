@@ -201,7 +201,7 @@ class TestWindowDeployment : public QObject {
                                   u"7 of 7 running"_s, kDeploymentTimeoutMs);
         for (const SettingChange &change : driver().session().deploymentState().pendingSettings())
             QFAIL(qPrintable(u"The import has changed "_s + change.key));
-        driver().session().setSecrets({});
+        driver().session().passwords().setAll({});
     }
 
     /// Starts an SSH server for each node. Each simulated host has the unpacked product pack in
@@ -374,9 +374,9 @@ private:
         plan.nodes[3].heapSize = u"640m"_s;
         QVERIFY_OK(writeFile(path(u"colleague.dasplan"_s), planToJson(plan), kPublicFileMode));
         QVERIFY_OK(driver().session().open(path(u"colleague.dasplan"_s)));
-        QCOMPARE(driver().session().secrets(), Secrets());
+        QCOMPARE(driver().session().passwords().all(), Secrets());
         // A password that was mistyped for a connection test must not reach the nodes.
-        driver().session().setSecret(kDatabasePasswordName, u"mistyped"_s);
+        driver().session().passwords().set(kDatabasePasswordName, u"mistyped"_s);
         QVERIFY(driver().wizard().goToStep(u"review"_s));
         QTRY_VERIFY_WITH_TIMEOUT(driver().session().packs().keystore, kDeploymentTimeoutMs);
         waitForComparisonWithNodes();

@@ -25,7 +25,7 @@ struct WizardWithAllPagesVisited : test::WizardDriver {
         : test::WizardDriver(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s))
     {
         for (const QString &id : wizard().stepIds())
-            session().markStepVisited(id);
+            session().visitedSteps().add(id);
     }
 
     QString pressF1AndReadHelp()

@@ -76,7 +76,7 @@ void turnWheel(QWidget &widget, int notches)
 void typeInCellAndCancel(test::SimulatedUser &user, QTableView &table, int column)
 {
     const PlanSession &session = user.driver().session();
-    const auto input = [&session] { return std::pair(session.plan(), session.secrets()); };
+    const auto input = [&session] { return std::pair(session.plan(), session.passwords().all()); };
     const auto before = input();
     user.clickCell(&table, 0, column);
     user.type(u"71"_s);
@@ -128,11 +128,11 @@ void forEachPopover(test::SimulatedUser &user, const std::function<void(Popover 
     // The buttons of these two popovers appear only after a deployment or an import.
     QVERIFY(wizard.goToStep(u"review"_s));
     PlanSession &session = user.driver().session();
-    session.setSecret(kDatabasePasswordName, u"Saved-Database"_s);
+    session.passwords().set(kDatabasePasswordName, u"Saved-Database"_s);
     QWidget *anchor = user.driver().find(u"testAllButton"_s);
     (new PasswordChange(session, wizard.currentPage()))->open(anchor);
     inspectOpenPopover();
-    QCOMPARE(session.secrets().value(kDatabasePasswordName), u"Saved-Database"_s);
+    QCOMPARE(session.passwords().all().value(kDatabasePasswordName), u"Saved-Database"_s);
     (new ImportIssues(&wizard))->openFor({}, anchor);
     inspectOpenPopover();
     user.click(u"allClustersButton"_s);
@@ -160,7 +160,7 @@ void verifyThatKeysAreHarmless(test::SimulatedUser &user, const QString &way)
 {
     PlanSession &session = user.driver().session();
     const ClusterPlan plan = session.plan();
-    const Secrets secrets = session.secrets();
+    const Secrets secrets = session.passwords().all();
     const QWidget *focused = QApplication::focusWidget();
     const auto *field = qobject_cast<const QLineEdit *>(focused);
     const QString place = way + u' ' + user.driver().step() + u' ' + focused->objectName();
@@ -169,7 +169,7 @@ void verifyThatKeysAreHarmless(test::SimulatedUser &user, const QString &way)
     pressEditingKeys(user);
     user.press(Qt::Key_Space);
     QVERIFY2(session.plan() == plan, qPrintable(place));
-    session.setSecrets(secrets);
+    session.passwords().setAll(secrets);
 }
 
 const Secrets kSavedPasswords{{kAdminPasswordName, u"Saved-Admin"_s},
@@ -226,7 +226,7 @@ private slots:
             user.press(Qt::Key_Tab);
             session.undoStack().setIndex(0);
             for (const auto &[name, password] : kSavedPasswords.asKeyValueRange())
-                QCOMPARE(session.secrets().value(name), password);
+                QCOMPARE(session.passwords().all().value(name), password);
             QCOMPARE(readFile(file).value(), saved);
         };
         forEachOnAllPages<QLineEdit>(user, typeInto);
@@ -286,7 +286,7 @@ private slots:
         QVERIFY(user.driver().find(u"svnUrlEdit"_s)->hasFocus());
         QVERIFY(user.driver().wizard().goToStep(u"databases"_s));
         QVERIFY(user.driver().find(u"mysqlPasswordEdit"_s)->hasFocus());
-        session.setSecret(kDatabasePasswordName, u"from a slow keyring"_s);
+        session.passwords().set(kDatabasePasswordName, u"from a slow keyring"_s);
         QTRY_VERIFY(user.driver().wizard().currentPage()->hasFocus());
     }
 
@@ -316,7 +316,7 @@ private slots:
             user.press(Qt::Key_P, Qt::MetaModifier);
             user.press(Qt::Key_P, Qt::ControlModifier);
             QCOMPARE(session.plan(), sevenNodes());
-            QCOMPARE(session.secrets(), Secrets());
+            QCOMPARE(session.passwords().all(), Secrets());
         });
     }
 
@@ -363,13 +363,13 @@ private slots:
         test::SimulatedUser user(sevenNodes());
         PlanSession &session = user.driver().session();
         forEachOnAllPages<QLineEdit>(user, [&](QLineEdit &edit) {
-            const auto before = std::pair(session.plan(), session.secrets());
+            const auto before = std::pair(session.plan(), session.passwords().all());
             const QString text = edit.parent()->inherits("QSpinBox") ? u"7"_s : u"h[1-2]"_s;
             edit.setFocus();
             edit.selectAll();
             user.type(text);
             QCOMPARE(edit.text(), text);
-            const auto typed = std::pair(session.plan(), session.secrets());
+            const auto typed = std::pair(session.plan(), session.passwords().all());
             // The folder for the bundles is not a part of the plan.
             QVERIFY(typed != before || edit.objectName() == "writeFolderEdit"_L1);
             edit.clearFocus();
@@ -432,7 +432,7 @@ private slots:
                     ClusterPlan changed = plan;
                     setValueAt(changed, value.key, wrong);
                     session.start(changed, true);
-                    for (const Issue &issue : session.issues())
+                    for (const Issue &issue : session.issues().ofRules())
                         texts += {issue.message, issue.detail, issue.fix.label};
                 }
             }

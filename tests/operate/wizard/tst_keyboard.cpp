@@ -43,7 +43,7 @@ struct AllPagesDriver : test::WizardDriver {
     AllPagesDriver() : test::WizardDriver(planWithTwoDatabaseServers())
     {
         for (const QString &id : wizard().stepIds())
-            session().markStepVisited(id);
+            session().visitedSteps().add(id);
         wizard().resize(1400, 1000);
     }
 

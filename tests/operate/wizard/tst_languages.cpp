@@ -80,12 +80,12 @@ private slots:
         PageWalker pageWalker;
         WizardWindow window(pageWalker.session, *pageWalker.contents);
         window.wizard().show();
-        pageWalker.session.markStepVisited(u"nodes"_s);
+        pageWalker.session.visitedSteps().add(u"nodes"_s);
         QVERIFY(window.wizard().goToStep(u"nodes"_s));
         pageWalker.session.update(u"change"_s,
                                   [](ClusterPlan &plan) { plan.cluster.domain.clear(); });
         const ClusterPlan planBefore = pageWalker.session.plan();
-        const QString englishMessage = pageWalker.session.issues().first().message;
+        const QString englishMessage = pageWalker.session.issues().ofRules().first().message;
         const QString heading = window.wizard().page(u"databases"_s)->heading();
 
         emit window.wizard().languageChosen(u"de"_s);
@@ -94,7 +94,7 @@ private slots:
         QVERIFY(window.wizard().isVisible());
         QVERIFY(pageWalker.session.plan() == planBefore);
         QVERIFY(pageWalker.session.undoStack().canUndo());
-        QVERIFY(pageWalker.session.issues().first().message != englishMessage);
+        QVERIFY(pageWalker.session.issues().ofRules().first().message != englishMessage);
         QCOMPARE(savedLanguageCode(), u"de"_s);
 
         window.wizard().showStartPage();

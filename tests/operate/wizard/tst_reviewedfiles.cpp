@@ -47,7 +47,7 @@ public:
         plan.source = writeSamplePack(m_folder.path()).value();
         plan.spark = {};
         driver.session().start(plan, true);
-        driver.session().setSecrets(kValidPasswords);
+        driver.session().passwords().setAll(kValidPasswords);
         driver.wizard().resize(1024, 700);
     }
 
@@ -138,7 +138,7 @@ public:
             node.roles = plan.node(node.id)->roles;
         importedPlan.pattern = plan.pattern;
         driver.session().start(importedPlan, true);
-        driver.session().setImportIssues(cluster.issues);
+        driver.session().issues().setOfImport(cluster.issues);
     }
 
     void changeDatabaseHost()
@@ -212,7 +212,7 @@ private slots:
         window.driver.saveScreenshot(u"review-nothing"_s);
 
         // Forget the passwords, as after a restart of the program.
-        window.driver.session().setSecrets({});
+        window.driver.session().passwords().setAll({});
         window.changeDatabaseHost();
         window.collectReviewedFiles();
         QCOMPARE(window.driver.find(u"reviewChanges"_s)->accessibleDescription(),
@@ -221,7 +221,7 @@ private slots:
         // The nodes' password is not given to another server unasked. That of Subversion stays.
         QCOMPARE(namesOf(window.changes().review().passwords, Password::State::Missing),
                  QStringList(kDatabasePasswordName));
-        window.driver.session().setSecret(kDatabasePasswordName, u"db-works"_s);
+        window.driver.session().passwords().set(kDatabasePasswordName, u"db-works"_s);
         window.deployAndVerifyReviewedFiles(way);
         QCOMPARE_LT(window.reviewedFiles.size(), firstDeploymentFileCount);
         QVERIFY(window.productFiles().values().join().contains("db-works"));
@@ -233,14 +233,14 @@ private slots:
         QFETCH(QString, way);
         LocalClusterFixture window;
         window.importCluster(way == "bundles"_L1);
-        window.driver.session().setSecret(kDatabasePasswordName, u"db-mistyped"_s);
+        window.driver.session().passwords().set(kDatabasePasswordName, u"db-mistyped"_s);
         window.collectReviewedFiles();
         window.driver.saveScreenshot(u"review-imported"_s);
-        const Issue clusterDomainIssue = window.driver.session().allIssues().value(0);
+        const Issue clusterDomainIssue = window.driver.session().issues().all().value(0);
         QCOMPARE(clusterDomainIssue.id, u"import.domain"_s);
         QCOMPARE(clusterDomainIssue.where, u"nodes/1/id"_s);
         window.deployAndVerifyReviewedFiles(way);
-        QCOMPARE(window.driver.session().importIssues().isEmpty(), way == "homes"_L1);
+        QCOMPARE(window.driver.session().issues().ofImport().isEmpty(), way == "homes"_L1);
         QCOMPARE(window.reviewedFiles.keys(), QStringList(u"indexer1"_s + kAxis2File));
         QVERIFY(!window.productFiles().values().join().contains("db-mistyped"));
     }
@@ -303,13 +303,13 @@ private slots:
         window.deployAndVerifyReviewedFiles(u"homes"_s);
         window.collectReviewedFiles();
         window.setDatabaseSignInResult(State::Error);
-        const Secrets passwords = window.driver.session().secrets();
+        const Secrets passwords = window.driver.session().passwords().all();
         window.driver.click(u"changePasswordButton"_s);
         window.driver.fill(u"newPasswordEdit"_s, u"db-mistyped"_s);
         window.driver.click(u"useNewPasswordButton"_s);
         QTRY_VERIFY(window.labelText(u"newPasswordState"_s).contains(u"Access denied"_s));
         window.driver.click(u"cancelNewPasswordButton"_s);
-        QCOMPARE(window.driver.session().secrets(), passwords);
+        QCOMPARE(window.driver.session().passwords().all(), passwords);
 
         window.collectReviewedFiles();
         window.driver.click(u"changePasswordButton"_s);
@@ -317,9 +317,9 @@ private slots:
         window.driver.click(u"useNewPasswordButton"_s);
         QTRY_VERIFY(window.labelText(u"newPasswordState"_s).contains(u"Access denied"_s));
         window.collectReviewedFiles(); // This leaves the page, which also cancels the change.
-        QCOMPARE(window.driver.session().secrets(), passwords);
+        QCOMPARE(window.driver.session().passwords().all(), passwords);
 
-        window.driver.session().setSecret(kDatabasePasswordName, u"db-refused"_s);
+        window.driver.session().passwords().set(kDatabasePasswordName, u"db-refused"_s);
         window.collectReviewedFiles();
         QVERIFY(window.reviewedFiles.isEmpty());
         QVERIFY(window.driver.detail().contains(u"The nodes keep another MySQL"_s));
@@ -342,7 +342,7 @@ private slots:
         LocalClusterFixture window;
         window.deployAndVerifyReviewedFiles(u"homes"_s);
         window.setDatabaseSignInResult(State::Passed);
-        window.driver.session().setSecret(kDatabasePasswordName, u"db-corrected"_s);
+        window.driver.session().passwords().set(kDatabasePasswordName, u"db-corrected"_s);
         window.collectReviewedFiles();
         window.driver.waitForDetail(u"Warning: The nodes keep another MySQL"_s);
         QCOMPARE(window.driver.wizard().currentPage()->status().state, State::Warning);
@@ -364,13 +364,13 @@ private slots:
         LocalClusterFixture window;
         PlanSession &session = window.driver.session();
         session.update({}, [](ClusterPlan &plan) { plan.security.hasCustomAdminPassword = true; });
-        session.setSecret(kAdminPasswordName, u"admin-first"_s);
+        session.passwords().set(kAdminPasswordName, u"admin-first"_s);
         QVERIFY_OK(session.save(window.path(u"plan.dasplan"_s)));
         window.deployAndVerifyReviewedFiles(u"bundles"_s);
         const auto hasPassword = [&window](const char *password) {
             return window.productFiles().values().join().contains(password);
         };
-        session.setSecret(kAdminPasswordName, u"admin-second"_s);
+        session.passwords().set(kAdminPasswordName, u"admin-second"_s);
         window.startDeployment();
         window.driver.waitForDetail(u"install with --accept password-change"_s);
         window.driver.saveScreenshot(u"bundles-replace-password"_s);
@@ -389,9 +389,9 @@ private slots:
             plan.security.hasCustomAdminPassword = true;
             test::addSampleKeystore(plan, window.path({}));
         });
-        session.setSecret(kAdminPasswordName, u"admin-first"_s);
-        session.setSecret(kKeystorePasswordName,
-                          QString::fromLatin1(test::kSampleKeystorePassword));
+        session.passwords().set(kAdminPasswordName, u"admin-first"_s);
+        session.passwords().set(kKeystorePasswordName,
+                                QString::fromLatin1(test::kSampleKeystorePassword));
         QVERIFY_OK(session.save(planFile));
         QVERIFY(window.driver.wizard().goToStep(u"review"_s));
         window.driver.click(u"homesTargetRadio"_s);
@@ -400,11 +400,11 @@ private slots:
         QVERIFY(QFile::remove(secretsFilePathForPlan(planFile)));
         QVERIFY(QFile::remove(window.path(u"cluster.jks"_s)));
         QVERIFY_OK(session.open(planFile));
-        session.setSecrets(kValidPasswords);
+        session.passwords().setAll(kValidPasswords);
         for (const bool isOwn : {false, true})
             session.update(
                 {}, [isOwn](ClusterPlan &plan) { plan.security.hasCustomAdminPassword = isOwn; });
-        QVERIFY(!session.secrets().contains(kAdminPasswordName));
+        QVERIFY(!session.passwords().all().contains(kAdminPasswordName));
         window.collectReviewedFiles();
         window.driver.click(u"bundlesTargetRadio"_s);
         window.driver.waitForDetail(u"for cluster.jks"_s);

@@ -88,8 +88,8 @@ struct ReviewOfSample {
 
     void enterPasswordsAndTest()
     {
-        driver.session().setSecret(kDatabasePasswordName, u"mysql-pass"_s);
-        driver.session().setSecret(kSvnPasswordName, u"svn-pass"_s);
+        driver.session().passwords().set(kDatabasePasswordName, u"mysql-pass"_s);
+        driver.session().passwords().set(kSvnPasswordName, u"svn-pass"_s);
         driver.session().connectionTests().setTaskFactory(passingConnectionTests);
         driver.click(u"testAllButton"_s);
         QTRY_VERIFY_WITH_TIMEOUT(driver.isNextEnabled(), test::kBackgroundWorkTimeoutMs);
@@ -298,8 +298,8 @@ private slots:
         ReviewOfSample review({1366, 768});
         review.resolveWarnings();
         PlanSession &session = review.driver.session();
-        session.setSecret(kDatabasePasswordName, u"mysql-pass"_s);
-        session.setSecret(kSvnPasswordName, u"svn-pass"_s);
+        session.passwords().set(kDatabasePasswordName, u"mysql-pass"_s);
+        session.passwords().set(kSvnPasswordName, u"svn-pass"_s);
         review.reopen();
         QCOMPARE(review.heading(), u"Nothing was tested"_s);
 

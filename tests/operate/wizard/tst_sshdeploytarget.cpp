@@ -71,15 +71,15 @@ private slots:
     {
         WizardWithFakeNodes window(false);
         PlanSession &session = window.driver.session();
-        session.setSecret(kDatabasePasswordName, u"mysql-pass"_s);
-        session.setSecret(kSvnPasswordName, u"svn-pass"_s);
+        session.passwords().set(kDatabasePasswordName, u"mysql-pass"_s);
+        session.passwords().set(kSvnPasswordName, u"svn-pass"_s);
         session.update({}, [](ClusterPlan &plan) { plan.connection().host = u"192.0.2.54"_s; });
         const QString host = window.nodeAddress(u"receiver1"_s);
         window.chooseSsh();
         window.waitUntilNodesAreReady();
         QVERIFY(!window.hasRun(host, u"signin"_s));
-        session.setSecret(kDatabasePasswordName, u"entered afterwards"_s);
-        session.finishPasswordEntry(kDatabasePasswordName);
+        session.passwords().set(kDatabasePasswordName, u"entered afterwards"_s);
+        session.passwords().finishEntry(kDatabasePasswordName);
         QTRY_VERIFY_WITH_TIMEOUT(window.hasRun(host, u"signin"_s), test::kBackgroundWorkTimeoutMs);
     }
 
@@ -87,8 +87,8 @@ private slots:
     {
         WizardWithFakeNodes window(false);
         PlanSession &session = window.driver.session();
-        session.setSecret(kDatabasePasswordName, u"mysql-pass"_s);
-        session.setSecret(kSvnPasswordName, u"svn-pass"_s);
+        session.passwords().set(kDatabasePasswordName, u"mysql-pass"_s);
+        session.passwords().set(kSvnPasswordName, u"svn-pass"_s);
         const QString host = window.nodeAddress(u"receiver1"_s);
         window.nodes.setCommandFailure(host, u"signin"_s,
                                        "failed\tsql\t28000\t1045\tAccess denied\n");
@@ -116,7 +116,7 @@ private slots:
     {
         WizardWithFakeNodes fixture;
         fixture.enterPasswords();
-        fixture.driver.session().setSecret(kSvnPasswordName, std::nullopt);
+        fixture.driver.session().passwords().set(kSvnPasswordName, std::nullopt);
         QVERIFY(fixture.page()->isComplete());
         QVERIFY(!fixture.detail().contains(u"Enter the Subversion password"_s));
         fixture.page()->validatePage();
@@ -137,14 +137,14 @@ private slots:
         session.update({}, [](ClusterPlan &plan) { plan.security.hasCustomAdminPassword = true; });
         fixture.chooseSsh();
         fixture.enterPasswords();
-        session.setSecret(kAdminPasswordName, std::nullopt);
+        session.passwords().set(kAdminPasswordName, std::nullopt);
         const QString previous =
             readSecretsFileOfPlan(session.filePath()).value().value(kAdminPasswordName);
         fixture.deployAndExpectHeadline(kDeployedHeadline);
         const QString saved =
             readSecretsFileOfPlan(session.filePath()).value().value(kAdminPasswordName);
         QVERIFY(!saved.isEmpty() && saved != previous);
-        QCOMPARE(session.secrets().value(kAdminPasswordName), saved);
+        QCOMPARE(session.passwords().all().value(kAdminPasswordName), saved);
     }
 
     void ssh_password_is_asked_once_for_all_pages()

@@ -185,12 +185,12 @@ void TestWindowLeaks::initTestCase()
                   QDir(m_root.filePath(u"sample"_s)).entryList({u"*.zip"_s}).value(0);
     m_user = std::make_unique<SimulatedUser>(plan);
     for (const QString &step : m_user->driver().wizard().stepIds())
-        m_user->driver().session().markStepVisited(step);
+        m_user->driver().session().visitedSteps().add(step);
     goTo(u"databases"_s);
     m_user->fill(u"mysqlPasswordEdit"_s, kMySqlPassword);
     goTo(u"deployment-synchronizer"_s);
     m_user->fill(u"svnPasswordEdit"_s, kSvnPassword);
-    QVERIFY((m_user->driver().session().secrets() ==
+    QVERIFY((m_user->driver().session().passwords().all() ==
              Secrets{{kDatabasePasswordName, kMySqlPassword}, {kSvnPasswordName, kSvnPassword}}));
     const PlannedChanges &changes = m_user->driver().plannedChanges();
     goTo(u"review"_s);
@@ -353,7 +353,8 @@ void TestWindowLeaks::hidden_password_cannot_be_copied()
     verifyClipboardHasNoPassword(u"double click"_s);
     // Enter the password again, because Ctrl+X has removed it.
     m_user->fill(u"mysqlPasswordEdit"_s, kMySqlPassword);
-    QCOMPARE(m_user->driver().session().secrets().value(kDatabasePasswordName), kMySqlPassword);
+    QCOMPARE(m_user->driver().session().passwords().all().value(kDatabasePasswordName),
+             kMySqlPassword);
 }
 
 void TestWindowLeaks::deployment_leaks_no_password(const QString &target)

@@ -208,7 +208,7 @@ private slots:
     void changed_repository_gets_the_password_only_after_a_click()
     {
         const QString step = u"deployment-synchronizer"_s;
-        driver().session().setSecret(kSvnPasswordName, u"secret"_s);
+        driver().session().passwords().set(kSvnPasswordName, u"secret"_s);
         QVERIFY(driver().wizard().goToStep(step));
         m_user->fill(u"svnUrlEdit"_s, m_repository->url(u"second"_s));
         driver().waitForDetail(u"responds. The password was not sent"_s);

@@ -94,7 +94,7 @@ private slots:
         m_user = std::make_unique<test::SimulatedUser>(plan);
         connectionTests().setTaskFactory(
             [](const ProbeInput &input) { return probeTasks(input, ServiceId::Databases); });
-        m_user->driver().session().setSecret(kDatabasePasswordName, u"secret"_s);
+        m_user->driver().session().passwords().set(kDatabasePasswordName, u"secret"_s);
         m_user->driver().wizard().resize(1024, 700);
         m_user->driver().wizard().goToStep(u"databases"_s);
     }
@@ -114,7 +114,7 @@ private slots:
 
     void click_right_after_typing_the_password_creates_the_databases()
     {
-        m_user->driver().session().setSecrets({});
+        m_user->driver().session().passwords().setAll({});
         m_user->click(u"mysqlPasswordEdit"_s);
         m_user->type(u"secret"_s);
         m_user->click(u"createDatabasesButton"_s);

@@ -39,8 +39,8 @@ private slots:
                      .exitCode,
                  0);
         QVERIFY_OK(session.open(sample + u"/sample.dasplan"_s));
-        session.setSecret(kDatabasePasswordName, u"mysql-pass"_s);
-        session.setSecret(kSvnPasswordName, u"svn-pass"_s);
+        session.passwords().set(kDatabasePasswordName, u"mysql-pass"_s);
+        session.passwords().set(kSvnPasswordName, u"svn-pass"_s);
         QVERIFY(driver.wizard().goToStep(u"review"_s));
         QVERIFY(driver.wizard().findChild<QWidget *>(u"rolloutTargetRadio"_s) == nullptr);
         if (writesFolders) {

@@ -172,8 +172,8 @@ private slots:
     void passwords_are_masked_until_revealed()
     {
         SampleWizardFixture fixture;
-        fixture.driver.session().setSecrets({{kDatabasePasswordName, u"s3cret-of-mysql"_s},
-                                             {kSvnPasswordName, u"s3cret-of-svn"_s}});
+        fixture.driver.session().passwords().setAll({{kDatabasePasswordName, u"s3cret-of-mysql"_s},
+                                                     {kSvnPasswordName, u"s3cret-of-svn"_s}});
         fixture.openFileChangesView();
         fixture.driver.fill(u"changesSearchEdit"_s, u"master-datasources"_s);
         auto *tree = fixture.driver.find<QTreeView>(u"changesTree"_s);

@@ -85,7 +85,7 @@ struct ConnectionPanelFixture {
     {
         driver.session().connectionTests().setTaskFactory(
             [tasks](const ProbeInput &) { return tasks; });
-        driver.session().setSecrets(
+        driver.session().passwords().setAll(
             {{kDatabasePasswordName, u"s3cret"_s}, {kSvnPasswordName, u"s3cret"_s}});
         driver.wizard().resize(1180, 800);
         goToPage(step);
@@ -93,7 +93,7 @@ struct ConnectionPanelFixture {
 
     void goToPage(const QString &step)
     {
-        driver.session().markStepVisited(step);
+        driver.session().visitedSteps().add(step);
         driver.wizard().goToStep(step);
         QApplication::processEvents();
     }
@@ -225,7 +225,7 @@ private slots:
         QFETCH(const QString, field);
         ConnectionPanelFixture fixture(
             step, {fakeConnectionTest(probe, u"x:1"_s, {}, {{CheckId::Server}})});
-        fixture.driver.session().setSecrets({});
+        fixture.driver.session().passwords().setAll({});
         fixture.driver.click(kTestButtonName);
         QCOMPARE(QApplication::focusWidget(), fixture.driver.find(field));
         QVERIFY(fixture.resultTexts().contains(u"Enter the password to test the connection."_s));
@@ -393,12 +393,12 @@ private slots:
             u"event-store"_s,
             {fakeZooKeeperTest(u"zk1"_s, {{CheckId::Session, Failed, u"No session"_s}})});
         fixture.driver.session().connectionTests().disableAutomaticTests();
-        fixture.driver.session().markStepVisited(u"review"_s);
+        fixture.driver.session().visitedSteps().add(u"review"_s);
         QCOMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"Not tested"_s);
         fixture.runConnectionTest();
         QCOMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"1 error"_s);
         QCOMPARE(fixture.driver.reason(), u"1 error (you can continue)"_s);
-        QCOMPARE(countIssues(fixture.driver.session().allIssues()).errors, 1);
+        QCOMPARE(countIssues(fixture.driver.session().issues().all()).errors, 1);
         QVERIFY(fixture.driver.isNextEnabled());
         fixture.goToPage(u"review"_s);
         // The missing product pack is listed apart, and is no error of the panel.
@@ -411,7 +411,7 @@ private slots:
         fixture.driver.session().update(
             {}, [](ClusterPlan &plan) { plan.eventStore.zookeeperPort = 2182; });
         QTRY_COMPARE(fixture.sidePanelStepSummary(u"event-store"_s), u"Not tested"_s);
-        QTRY_COMPARE(countIssues(fixture.driver.session().allIssues()).errors, 0);
+        QTRY_COMPARE(countIssues(fixture.driver.session().issues().all()).errors, 0);
         fixture.driver.saveScreenshot(u"outdated-test"_s);
     }
 

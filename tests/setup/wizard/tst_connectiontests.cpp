@@ -26,7 +26,7 @@ struct ConnectionTestsFixture {
         ClusterPlan plan = samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         plan.eventStore.zookeeperQuorum = {u"zk1"_s, u"zk2"_s};
         session.start(plan);
-        session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});
+        session.passwords().setAll({{kDatabasePasswordName, u"s3cret"_s}});
     }
 
     /// Makes the fake MySQL connection test pause after it has reported `permits` results. Release
@@ -157,11 +157,12 @@ private slots:
             editedPlan.nodes[0].database = u"other"_s;
         }) << true << false;
         QTest::newRow("database password") << Change([](PlanSession &editedSession) {
-            editedSession.setSecrets({{kDatabasePasswordName, u"other"_s}});
+            editedSession.passwords().setAll({{kDatabasePasswordName, u"other"_s}});
         }) << true << false;
         const auto addPassword = [](const QString &name) {
             return Change([name](PlanSession &session) {
-                session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}, {name, u"other"_s}});
+                session.passwords().setAll(
+                    {{kDatabasePasswordName, u"s3cret"_s}, {name, u"other"_s}});
             });
         };
         QTest::newRow("password of one database")
@@ -202,12 +203,12 @@ private slots:
     {
         QFETCH(const State, status);
         ConnectionTestsFixture fixture;
-        const qsizetype planIssueCount = fixture.session.allIssues().size();
+        const qsizetype planIssueCount = fixture.session.issues().all().size();
         fixture.signInStatus = status;
         fixture.runTests(ServiceId::Databases);
-        QTRY_COMPARE(fixture.session.allIssues().size(), planIssueCount + 1);
-        fixture.session.setSecrets({{kDatabasePasswordName, u"other"_s}});
-        QCOMPARE(fixture.session.allIssues().size(), planIssueCount);
+        QTRY_COMPARE(fixture.session.issues().all().size(), planIssueCount + 1);
+        fixture.session.passwords().setAll({{kDatabasePasswordName, u"other"_s}});
+        QCOMPARE(fixture.session.issues().all().size(), planIssueCount);
         QVERIFY(fixture.tests().reports().isEmpty());
         QVERIFY(fixture.tests().tests(ServiceId::Databases).first().reports.isEmpty());
     }
@@ -215,18 +216,18 @@ private slots:
     void entered_password_is_tested_once_by_the_tests_that_use_it()
     {
         ConnectionTestsFixture fixture;
-        fixture.session.setSecret(kAdminPasswordName, u"other"_s);
-        fixture.session.finishPasswordEntry(kAdminPasswordName);
+        fixture.session.passwords().set(kAdminPasswordName, u"other"_s);
+        fixture.session.passwords().finishEntry(kAdminPasswordName);
         QCOMPARE(fixture.counts().runningCount, 0);
-        fixture.session.finishPasswordEntry(kDatabasePasswordName);
+        fixture.session.passwords().finishEntry(kDatabasePasswordName);
         QCOMPARE(fixture.counts().runningCount, 1);
         QTRY_COMPARE(fixture.counts().runningCount, 0);
-        fixture.session.finishPasswordEntry(kDatabasePasswordName);
+        fixture.session.passwords().finishEntry(kDatabasePasswordName);
         QCOMPARE(fixture.counts().runningCount, 0);
 
-        fixture.session.setSecret(kDatabasePasswordName, u"corrected"_s);
+        fixture.session.passwords().set(kDatabasePasswordName, u"corrected"_s);
         QCOMPARE(fixture.counts().runningCount, 0);
-        fixture.session.finishPasswordEntry(kDatabasePasswordName);
+        fixture.session.passwords().finishEntry(kDatabasePasswordName);
         QCOMPARE(fixture.counts().runningCount, 1);
     }
 
@@ -236,7 +237,7 @@ private slots:
         fixture.signInStatus = State::Error;
         fixture.runTests();
         fixture.tests().startMissing();
-        fixture.session.finishPasswordEntry(kDatabasePasswordName);
+        fixture.session.passwords().finishEntry(kDatabasePasswordName);
         QCOMPARE(fixture.counts().runningCount, 0);
         fixture.tests().repeat();
         QCOMPARE(fixture.tests().counts(ServiceId::Databases).runningCount, 0);
@@ -320,7 +321,7 @@ private slots:
         QTRY_COMPARE(fixture.counts().runningCount, 0);
 
         chooseDriver(u"/jars/mysql-connector-j-8.4.0.jar"_s);
-        emit fixture.session.issuesChanged();
+        emit fixture.session.issues().changed();
         QCoreApplication::processEvents();
         QCOMPARE(fixture.counts().runningCount, 0);
         QCOMPARE(fixture.counts().failedCount, 1);
@@ -402,7 +403,7 @@ private slots:
     void connection_test_does_not_start_without_its_password()
     {
         ConnectionTestsFixture fixture;
-        fixture.session.setSecrets({});
+        fixture.session.passwords().setAll({});
         QCOMPARE(fixture.tests().missingPasswordNames(), QStringList{u"mysql.password"_s});
         fixture.runTests();
         QCOMPARE(fixture.counts(ServiceId::Databases).untestedOrFailedCount, 1);

@@ -210,11 +210,11 @@ void TestDatabasesPage::password_is_stored_in_the_secrets_not_in_the_plan()
 {
     const PageFixture fixture;
     fixture.fill("mysqlPasswordEdit", u"s3cret-pw"_s);
-    QCOMPARE(fixture.session.secrets(), (Secrets{{kDatabasePasswordName, u"s3cret-pw"_s}}));
+    QCOMPARE(fixture.session.passwords().all(), (Secrets{{kDatabasePasswordName, u"s3cret-pw"_s}}));
     QVERIFY(!planToJson(fixture.session.plan()).contains("s3cret-pw"));
     QVERIFY(!fixture.session.isModified());
     fixture.fill("mysqlPasswordEdit", {});
-    QVERIFY(fixture.session.secrets().isEmpty());
+    QVERIFY(fixture.session.passwords().all().isEmpty());
 }
 
 void TestDatabasesPage::password_is_revealed_only_by_the_eye_button()
@@ -382,7 +382,7 @@ void TestDatabasesPage::each_database_can_have_its_own_user()
     QVERIFY(setCell(fixture, 0, Column::UserColumn, u"people"_s));
     QVERIFY(setCell(fixture, 0, Column::PasswordColumn, u"s3cret"_s));
     QCOMPARE(fixture.session.plan().databases.users.user, u"people"_s);
-    QCOMPARE(fixture.session.secrets().value(u"databases.users.password"_s), u"s3cret"_s);
+    QCOMPARE(fixture.session.passwords().all().value(u"databases.users.password"_s), u"s3cret"_s);
     for (const int role : {int(Qt::DisplayRole), int(Qt::EditRole)})
         QVERIFY(!databasesModel(fixture)
                      .index(0, Column::PasswordColumn)
@@ -390,7 +390,7 @@ void TestDatabasesPage::each_database_can_have_its_own_user()
                      .toString()
                      .contains(u"s3cret"_s));
     QVERIFY(setCell(fixture, 0, Column::PasswordColumn, QString()));
-    QVERIFY(fixture.session.secrets().isEmpty());
+    QVERIFY(fixture.session.passwords().all().isEmpty());
     fixture.click("accountsCheck");
     QVERIFY(fixture.session.plan() == planBefore);
 }
@@ -438,7 +438,7 @@ void TestDatabasesPage::second_connection_has_its_own_fields()
     QCOMPARE(addedConnection.host, u"db2"_s);
     QCOMPARE(addedConnection.port, 3307);
     QVERIFY(fixture.session.plan().connections[0] == planBefore.connection());
-    QCOMPARE(fixture.session.secrets(),
+    QCOMPARE(fixture.session.passwords().all(),
              (Secrets{{kDatabasePasswordName, u"first"_s},
                       {u"connections.%1.password"_s.arg(addedConnection.name), u"second"_s}}));
     QCOMPARE(tabs->tabText(1), u"MySQL on db2"_s);
@@ -466,14 +466,14 @@ void TestDatabasesPage::removing_the_first_connection_removes_its_password()
     PageFixture fixture(planWithTwoServers());
     const Secrets passwordsOfBothConnections{{kDatabasePasswordName, u"first"_s},
                                              {u"connections.reports.password"_s, u"second"_s}};
-    fixture.session.setSecrets(passwordsOfBothConnections);
+    fixture.session.passwords().setAll(passwordsOfBothConnections);
     fixture.click("advancedButton");
     fixture.click("removeConnectionButton");
     QCOMPARE(fixture.session.plan().connection().name, u"reports"_s);
     QCOMPARE(fixture.find<QLineEdit>("mysqlPasswordEdit")->text(), u"second"_s);
-    QCOMPARE(fixture.session.secrets().value(kDatabasePasswordName), u"second"_s);
+    QCOMPARE(fixture.session.passwords().all().value(kDatabasePasswordName), u"second"_s);
     fixture.session.undoStack().undo();
-    QCOMPARE(fixture.session.secrets(), passwordsOfBothConnections);
+    QCOMPARE(fixture.session.passwords().all(), passwordsOfBothConnections);
 }
 
 void TestDatabasesPage::navigating_to_a_setting_selects_its_tab_and_field_data()
@@ -525,7 +525,7 @@ void TestDatabasesPage::test_result_shows_the_state_of_each_database()
     });
     QVERIFY(!fixture.find<QAbstractButton>("createDatabasesButton")->isEnabled());
     QCOMPARE(columnTexts(fixture, Column::StateColumn).first(), u"Not tested"_s);
-    fixture.session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});
+    fixture.session.passwords().setAll({{kDatabasePasswordName, u"s3cret"_s}});
     tests.start();
     QTRY_COMPARE(tests.counts().runningCount, 0);
     QTRY_COMPARE(columnTexts(fixture, Column::StateColumn).first(3),
@@ -553,7 +553,7 @@ void TestDatabasesPage::hint_names_the_script_for_tables_that_the_page_cannot_cr
             ServiceId::Databases, u"192.0.2.53:1433"_s, u"connections/main/host"_s,
             {{CheckId::Databases, State::Passed, u"All exist"_s, {}, facts}})};
     });
-    fixture.session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});
+    fixture.session.passwords().setAll({{kDatabasePasswordName, u"s3cret"_s}});
     tests.start();
     QTRY_COMPARE(fixture.find<ElidedLabel>("databasesHintLabel")->text(),
                  u"Create the tables with databases.sh from the bundles."_s);
@@ -569,7 +569,7 @@ void TestDatabasesPage::failed_test_leaves_the_databases_untested()
             ServiceId::Databases, u"10.20.0.10:3306"_s, u"connections/main/host"_s,
             {{CheckId::Server, State::Error}, {CheckId::Databases, State::NotChecked}})};
     });
-    fixture.session.setSecrets({{kDatabasePasswordName, u"s3cret"_s}});
+    fixture.session.passwords().setAll({{kDatabasePasswordName, u"s3cret"_s}});
     tests.start();
     QTRY_COMPARE(tests.counts().runningCount, 0);
     QTRY_COMPARE(countIssues(fixture.page->pageIssues()).errors, 1);

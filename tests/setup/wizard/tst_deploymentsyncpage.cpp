@@ -83,8 +83,8 @@ void TestDeploymentSyncPage::password_is_stored_only_in_the_secrets()
 {
     const PageFixture fixture;
     fixture.fill("svnPasswordEdit", u"s3cret-pw"_s);
-    QCOMPARE(fixture.session.secrets().value(kSvnPasswordName), u"s3cret-pw"_s);
-    QVERIFY(!fixture.session.secrets().contains(kDatabasePasswordName));
+    QCOMPARE(fixture.session.passwords().all().value(kSvnPasswordName), u"s3cret-pw"_s);
+    QVERIFY(!fixture.session.passwords().all().contains(kDatabasePasswordName));
     QVERIFY(!planToJson(fixture.session.plan()).contains("s3cret-pw"));
 }
 

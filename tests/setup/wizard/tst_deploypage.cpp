@@ -115,7 +115,7 @@ private slots:
         plan.security = {};
         fixture.driver.fill(u"writeFolderEdit"_s, outputFolder);
         const auto createBundles = [&](const QString &password) {
-            fixture.driver.session().setSecrets(
+            fixture.driver.session().passwords().setAll(
                 {{kDatabasePasswordName, password}, {kSvnPasswordName, password}});
             QTRY_VERIFY_WITH_TIMEOUT(fixture.page()->isComplete(), test::kBackgroundWorkTimeoutMs);
             QVERIFY(!fixture.page()->validatePage());
@@ -134,7 +134,7 @@ private slots:
         const QMap<QString, QByteArray> filesOfFirstPlan = readFilesBelow(outputFolder);
 
         fixture.driver.session().start(plan, true); // Start another new plan for the same hosts.
-        fixture.driver.session().setSecrets(
+        fixture.driver.session().passwords().setAll(
             {{kDatabasePasswordName, u"second"_s}, {kSvnPasswordName, u"second"_s}});
         fixture.driver.waitForDetail(u"contains the bundles of another plan"_s);
         QVERIFY(!fixture.page()->isComplete());
@@ -268,7 +268,7 @@ private slots:
             {}, [](ClusterPlan &plan) { plan.deploymentSync.url += u"/das"_s; });
         QVERIFY(!fixture.driver.detail().contains(u"Access denied"_s));
         fixture.driver.fill(u"writeSvnPasswordEdit"_s, u"svn-pass"_s);
-        fixture.driver.session().finishPasswordEntry(kSvnPasswordName);
+        fixture.driver.session().passwords().finishEntry(kSvnPasswordName);
         fixture.driver.waitForDetail(u"1 other service responds"_s);
     }
 

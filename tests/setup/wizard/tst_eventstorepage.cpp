@@ -205,9 +205,9 @@ void TestEventStorePage::missing_host_name_or_address_is_reported()
     PageFixture fixture;
     fixture.session.update(
         u"x"_s, [](ClusterPlan &plan) { plan.hosts = {{u"master1"_s, QString()}, HostEntry()}; });
-    fixture.session.revealMissingValueIssues();
+    fixture.session.issues().revealMissingValues();
     QStringList messages;
-    for (const Issue &issue : fixture.session.issuesForSettings({u"hosts"_s}))
+    for (const Issue &issue : fixture.session.issues().ofSettings({u"hosts"_s}))
         messages.append(issue.message);
     QCOMPARE(messages, (QStringList{u"A line under Host names has no name"_s,
                                     u"The address of master1 is missing"_s}));
@@ -286,10 +286,10 @@ void TestEventStorePage::table_lists_the_quorum_and_takes_its_addresses()
     });
     QCOMPARE(hosts->index(0, HostsModel::NameColumn).data().toString(), u"zk9"_s);
     QVERIFY(!fixture.find<QAbstractButton>("advancedButton")->isChecked());
-    QCOMPARE(fixture.session.issuesForSettings({u"hosts/zk9"_s}).size(), 1);
+    QCOMPARE(fixture.session.issues().ofSettings({u"hosts/zk9"_s}).size(), 1);
     QVERIFY(hosts->setData(hosts->index(0, HostsModel::AddressColumn), u"192.0.2.9"_s));
     QCOMPARE(fixture.session.plan().hosts, QList<HostEntry>({{u"zk9"_s, u"192.0.2.9"_s}}));
-    QCOMPARE(fixture.session.issuesForSettings({u"hosts/zk9"_s}).size(), 0);
+    QCOMPARE(fixture.session.issues().ofSettings({u"hosts/zk9"_s}).size(), 0);
 }
 
 void TestEventStorePage::missing_host_names_exclude_ip_addresses()

@@ -231,7 +231,7 @@ private slots:
         const QString versionFile = fixture.home(u"indexer1"_s) + u"/bin/version.txt"_s;
         const QByteArray version = readFile(versionFile).value();
         const auto hasWarning = [&driver] {
-            return !driver.session().issuesForSettings({u"nodes/1/localFolder"_s}).isEmpty();
+            return !driver.session().issues().ofSettings({u"nodes/1/localFolder"_s}).isEmpty();
         };
         QVERIFY_OK(writeFile(versionFile, "WSO2 Data Analytics Server v3.1.0", kPublicFileMode));
         driver.dialogs().path = fixture.homesFolder();

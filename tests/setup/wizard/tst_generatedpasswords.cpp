@@ -39,7 +39,7 @@ struct SecurityPageFixture {
     }
 
     GeneratedPasswords &passwords() { return screen.session.generatedPasswords(); }
-    QString password() const { return screen.session.secrets().value(kAdminPasswordName); }
+    QString password() const { return screen.session.passwords().all().value(kAdminPasswordName); }
     QString planFile(const QString &name = u"orders"_s) const
     {
         return folder.filePath(name + u".dasplan"_s);
@@ -84,19 +84,19 @@ private slots:
         auto *field = tab.screen.page->findChild<QLineEdit *>(u"adminPasswordEdit"_s);
         tab.changePassword(u"for-a-new-cluster"_s);
         QCOMPARE(tab.password(), u"for-a-new-cluster"_s);
-        QCOMPARE(session.newPasswordNames(), QStringList());
+        QCOMPARE(session.passwords().newNames(), QStringList());
 
         session.start(planWithCustomAdminPassword(), true);
-        session.setSecret(kAdminPasswordName, u"remembered"_s);
-        QCOMPARE(session.newPasswordNames(), QStringList());
+        session.passwords().set(kAdminPasswordName, u"remembered"_s);
+        QCOMPARE(session.passwords().newNames(), QStringList());
         tab.changePassword(u"changed"_s);
-        QCOMPARE(session.newPasswordNames(), QStringList(kAdminPasswordName));
+        QCOMPARE(session.passwords().newNames(), QStringList(kAdminPasswordName));
 
         session.start(planWithCustomAdminPassword(), true);
         field->setText(u"entered"_s);
-        QCOMPARE(session.newPasswordNames(), QStringList(kAdminPasswordName));
+        QCOMPARE(session.passwords().newNames(), QStringList(kAdminPasswordName));
         field->clear();
-        QCOMPARE(session.newPasswordNames(), QStringList());
+        QCOMPARE(session.passwords().newNames(), QStringList());
     }
 
     void each_new_plan_gets_its_own_password()

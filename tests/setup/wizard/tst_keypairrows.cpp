@@ -44,7 +44,7 @@ struct KeyPairFixture {
     QStringList keystoreFiles() const { return QDir(folder.path()).entryList({u"*.jks"_s}); }
     bool hasIssue(const QString &id) const
     {
-        return std::ranges::count(screen.session.issues(), id, &Issue::id) > 0;
+        return std::ranges::count(screen.session.issues().ofRules(), id, &Issue::id) > 0;
     }
     bool showsText(const QString &text) const
     {
@@ -95,7 +95,7 @@ private slots:
                       u"does not open the keystore"_s);
         QVERIFY_OK(session.open(session.filePath()));
         QCOMPARE(fixture.keystore(), fixture.path(u"orders.jks"_s));
-        QCOMPARE(session.secrets().value(kKeystorePasswordName), password);
+        QCOMPARE(session.passwords().all().value(kKeystorePasswordName), password);
     }
 
     void key_pair_is_reused_after_undo_or_toggling_its_option()

@@ -77,7 +77,7 @@ private:
     void showNodesPage(const ClusterPlan &plan)
     {
         m_driver = std::make_unique<test::WizardDriver>(plan);
-        m_driver->session().markStepVisited(u"nodes"_s);
+        m_driver->session().visitedSteps().add(u"nodes"_s);
         m_driver->wizard().goToStep(u"nodes"_s);
         table().setFocus();
     }

@@ -128,8 +128,8 @@ public:
         const QString sample = driver.files().path(u"sample"_s);
         QCOMPARE(test::runCliCommand({u"sample"_s, u"--out"_s, sample}).exitCode, 0);
         QVERIFY_OK(driver.session().open(sample + u"/sample.dasplan"_s));
-        driver.session().setSecret(kDatabasePasswordName, u"mysql-pass"_s);
-        driver.session().setSecret(kSvnPasswordName, u"svn-pass"_s);
+        driver.session().passwords().set(kDatabasePasswordName, u"mysql-pass"_s);
+        driver.session().passwords().set(kSvnPasswordName, u"svn-pass"_s);
         tests().disableAutomaticTests();
         tests().setTaskFactory([this](const ProbeInput &input) { return fakeTasks(input); });
     }

@@ -314,11 +314,11 @@ void TestPackChoice::jars_that_the_deployment_downloads_are_no_issue()
     QTRY_VERIFY(driver.session().packs().source);
     QVERIFY(
         !jarFileNames(missingJars(driver.session().plan(), driver.session().packs())).isEmpty());
-    QCOMPARE(
-        driver.session()
-            .issuesForSettings({u"connections/main/driverJar"_s, u"deploymentSync/clientJars"_s})
-            .size(),
-        0);
+    QCOMPARE(driver.session()
+                 .issues()
+                 .ofSettings({u"connections/main/driverJar"_s, u"deploymentSync/clientJars"_s})
+                 .size(),
+             0);
 }
 
 void TestPackChoice::missing_folders_are_compared_through_links()
@@ -331,7 +331,7 @@ void TestPackChoice::missing_folders_are_compared_through_links()
         plan.nodes[0].localFolder = folder.filePath(u"new"_s);
         plan.nodes[1].localFolder = folder.filePath(u"link/new"_s);
     });
-    QTRY_COMPARE(driver.session().issuesForSettings({u"nodes/1/localFolder"_s}).value(0).id,
+    QTRY_COMPARE(driver.session().issues().ofSettings({u"nodes/1/localFolder"_s}).value(0).id,
                  u"node.folder.shared"_s);
 }
 
@@ -348,7 +348,7 @@ void TestPackChoice::local_installation_folders_are_checked()
     });
     const auto folderIssueRuleIds = [&driver] {
         QStringList ids;
-        for (const Issue &issue : driver.session().issuesForSettings({u"nodes/*/home"_s}))
+        for (const Issue &issue : driver.session().issues().ofSettings({u"nodes/*/home"_s}))
             ids.append(issue.id);
         return ids;
     };

@@ -143,7 +143,7 @@ private slots:
     void title_shows_the_plan_name_and_no_secret()
     {
         test::WizardDriver driver(validPlan());
-        driver.session().setSecrets({{kDatabasePasswordName, u"sesame"_s}});
+        driver.session().passwords().setAll({{kDatabasePasswordName, u"sesame"_s}});
         QCOMPARE(driver.wizard().windowTitle(), u"New cluster - DAS Setup"_s);
         driver.dialogs().path = driver.files().path(u"orders.dasplan"_s);
         driver.wizard().files().save();

@@ -102,13 +102,13 @@ private slots:
     {
         PlanSession session;
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        QVERIFY(session.issuesForSettings({u"cluster"_s}).isEmpty());
+        QVERIFY(session.issues().ofSettings({u"cluster"_s}).isEmpty());
         setDomain(session, {});
-        const QList<Issue> issues = session.issuesForSettings({u"cluster"_s});
+        const QList<Issue> issues = session.issues().ofSettings({u"cluster"_s});
         QCOMPARE(issues.size(), 1);
         QCOMPARE(issues.first().where, u"cluster/domain"_s);
         session.applyFix(issues.first());
-        QVERIFY(session.issuesForSettings({u"cluster"_s}).isEmpty());
+        QVERIFY(session.issues().ofSettings({u"cluster"_s}).isEmpty());
         QCOMPARE(session.undoStack().undoText(), issues.first().fix.label);
     }
 
@@ -117,11 +117,11 @@ private slots:
         PlanSession session;
         session.deferValidation();
         session.start({});
-        QSignalSpy changedSpy(&session, &PlanSession::issuesChanged);
-        QCOMPARE(session.issues().size(), 0);
+        QSignalSpy changedSpy(&session.issues(), &PlanIssues::changed);
+        QCOMPARE(session.issues().ofRules().size(), 0);
         session.resumeValidation();
         QCOMPARE(changedSpy.count(), 1);
-        QVERIFY(!session.issues().isEmpty());
+        QVERIFY(!session.issues().ofRules().isEmpty());
         // Validation has already been resumed, so a second call must not emit issuesChanged().
         session.resumeValidation();
         QCOMPARE(changedSpy.count(), 1);
@@ -131,11 +131,11 @@ private slots:
     {
         PlanSession session;
         session.start(createStartPlan(Pattern::FullyDistributed, kDefaultProductId));
-        QCOMPARE(countIssues(session.issues()).errors, 0);
+        QCOMPARE(countIssues(session.issues().ofRules()).errors, 0);
         const auto isMissing = [&session](const QString &where) {
-            return std::ranges::any_of(session.missingValueIssues(), [&where](const Issue &issue) {
-                return issue.where == where;
-            });
+            return std::ranges::any_of(
+                session.issues().missingValues(),
+                [&where](const Issue &issue) { return issue.where == where; });
         };
         QVERIFY(isMissing(u"connections/main/host"_s));
         QVERIFY(isMissing(u"nodes/0/ip"_s));
@@ -148,11 +148,11 @@ private slots:
         setHost(u"db1"_s);
         setHost({});
         QVERIFY(!isMissing(u"connections/main/host"_s));
-        QCOMPARE(session.issuesForSettings({u"connections/main/host"_s}).size(), 1);
+        QCOMPARE(session.issues().ofSettings({u"connections/main/host"_s}).size(), 1);
 
-        session.revealMissingValueIssues();
-        QVERIFY(session.missingValueIssues().isEmpty());
-        QCOMPARE(session.issuesForSettings({u"nodes/0/ip"_s}).size(), 1);
+        session.issues().revealMissingValues();
+        QVERIFY(session.issues().missingValues().isEmpty());
+        QCOMPARE(session.issues().ofSettings({u"nodes/0/ip"_s}).size(), 1);
     }
 
     void derived_values_update_until_they_are_edited()
@@ -241,7 +241,7 @@ private slots:
                                     .kind = JarKind::ConnectorJ,
                                     .version = QVersionNumber(5, 1, 49),
                                     .wasManifestRead = true};
-        session.setFolderAndJarScanResults(
+        session.inspectedFiles().setFoldersAndJars(
             {{},
              {},
              {.jarInfoByPathInPlan = {{driverJarInfo.path, driverJarInfo}},
@@ -263,12 +263,12 @@ private slots:
                             .version = QVersionNumber(5, 1, 49),
                             .wasManifestRead = true};
         const JarInventory jars{{{found.path, found}}, {found}};
-        session.setFolderAndJarScanResults({{}, {}, jars});
+        session.inspectedFiles().setFoldersAndJars({{}, {}, jars});
         QCOMPARE(session.plan().connection().driverJar, found.path);
 
         PackInspectionResult folder;
         folder.driverPaths = {u"repository/components/lib/mysql-connector-java-5.1.40.jar"_s};
-        session.setFolderAndJarScanResults({{}, {{u"/opt/das"_s, folder}}, jars});
+        session.inspectedFiles().setFoldersAndJars({{}, {{u"/opt/das"_s, folder}}, jars});
         QCOMPARE(session.plan().connection().driverJar, QString());
 
         session.update(u"x"_s,
@@ -283,7 +283,7 @@ private slots:
         session.start(plan, true);
         const QSignalSpy changes(&session, &PlanSession::planChanged);
         const QString name = plan.connection().type->recommendedDriver.name;
-        session.setFolderAndJarScanResults({{}, {}, {{}, {}, {name}}});
+        session.inspectedFiles().setFoldersAndJars({{}, {}, {{}, {}, {name}}});
         QCOMPARE(deploymentInputFromSession(session).plan.connection().driverJar,
                  jarDownloadFolder() + u'/' + name);
         QCOMPARE(changes.size(), 1);
@@ -295,13 +295,13 @@ private slots:
         PlanSession session;
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         const QStringList driverKey{u"connections/main/driverJar"_s};
-        QCOMPARE(session.issuesForSettings(driverKey).size(), 0);
+        QCOMPARE(session.issues().ofSettings(driverKey).size(), 0);
         const JarInfo jar{.path = u"/gone/mysql-connector-java-5.1.49.jar"_s, .version = {}};
         session.update(u"x"_s,
                        [&jar](ClusterPlan &plan) { plan.connection().driverJar = jar.path; });
-        session.setFolderAndJarScanResults(
+        session.inspectedFiles().setFoldersAndJars(
             {{}, {}, {.jarInfoByPathInPlan = {{jar.path, jar}}, .discoveredJars = {}}});
-        const QList<Issue> issues = session.issuesForSettings(driverKey);
+        const QList<Issue> issues = session.issues().ofSettings(driverKey);
         QCOMPARE(issues.size(), 1);
         QCOMPARE(issues.first().id, u"jar.unreadable"_s);
         QCOMPARE(issues.first().fix.label,
@@ -325,8 +325,8 @@ private slots:
         PlanSession session;
         session.start(createStartPlan(Pattern::FullyDistributed, kDefaultProductId), false,
                       u"/srv/orders.dasplan"_s);
-        QVERIFY(session.missingValueIssues().isEmpty());
-        QVERIFY(countIssues(session.issues()).errors > 0);
+        QVERIFY(session.issues().missingValues().isEmpty());
+        QVERIFY(countIssues(session.issues().ofRules()).errors > 0);
     }
 
     void setting_prefix_matches_only_whole_path_segments_data()
@@ -405,8 +405,8 @@ private slots:
         const QString path = folder.filePath(u"a.dasplan"_s);
         PlanSession session;
         session.start(samplePlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        QSignalSpy changedSpy(&session, &PlanSession::secretsChanged);
-        session.setSecrets({{kDatabasePasswordName, u"sesame"_s}});
+        QSignalSpy changedSpy(&session.passwords(), &SessionPasswords::changed);
+        session.passwords().setAll({{kDatabasePasswordName, u"sesame"_s}});
         QCOMPARE(changedSpy.count(), 1);
         QVERIFY(!session.isModified());
         QVERIFY_OK(session.save(path));
@@ -414,7 +414,7 @@ private slots:
         QVERIFY_OK(bytes);
         QVERIFY(!bytes->contains("sesame"));
         session.start({});
-        QVERIFY(session.secrets().isEmpty());
+        QVERIFY(session.passwords().all().isEmpty());
     }
 
     void all_steps_count_as_visited_once_a_plan_is_edited_elsewhere()
@@ -422,15 +422,15 @@ private slots:
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"a.dasplan"_s);
         PlanSession session;
-        session.markStepVisited(u"product"_s);
-        QVERIFY(session.isStepVisited(u"product"_s));
-        QVERIFY(!session.isStepVisited(u"cluster"_s));
+        session.visitedSteps().add(u"product"_s);
+        QVERIFY(session.visitedSteps().contains(u"product"_s));
+        QVERIFY(!session.visitedSteps().contains(u"cluster"_s));
         QVERIFY_OK(session.save(path));
         QVERIFY_OK(session.open(path));
-        QVERIFY(!session.isStepVisited(u"cluster"_s));
+        QVERIFY(!session.visitedSteps().contains(u"cluster"_s));
         QVERIFY_OK(writeFile(path, readFile(path).value() + '\n', kPublicFileMode));
         QVERIFY_OK(session.open(path));
-        QVERIFY(session.isStepVisited(u"cluster"_s));
+        QVERIFY(session.visitedSteps().contains(u"cluster"_s));
     }
 
     void relative_path_is_resolved_against_the_plan_file()

@@ -47,7 +47,7 @@ struct PageWithKeyring {
 
     QString databasePassword() const
     {
-        return screen.session.secrets().value(kDatabasePasswordName);
+        return screen.session.passwords().all().value(kDatabasePasswordName);
     }
     bool showsText(const QString &text) const
     {

@@ -49,8 +49,8 @@ struct SampleReview {
 
     void openWithPasswords()
     {
-        session.setSecret(kDatabasePasswordName, u"mysql-pass"_s);
-        session.setSecret(kSvnPasswordName, u"svn-pass"_s);
+        session.passwords().set(kDatabasePasswordName, u"mysql-pass"_s);
+        session.passwords().set(kSvnPasswordName, u"svn-pass"_s);
         QVERIFY(driver.wizard().goToStep(u"review"_s));
         driver.fill(u"writeFolderEdit"_s, path(u"out"_s));
         waitUntilReady();
@@ -101,9 +101,9 @@ struct SampleReview {
             plan.security.hasCustomAdminPassword = true;
             test::addSampleKeystore(plan, folder.path());
         });
-        session.setSecret(kAdminPasswordName, QString::fromLatin1(kAdminPassword));
-        session.setSecret(kKeystorePasswordName,
-                          QString::fromLatin1(test::kSampleKeystorePassword));
+        session.passwords().set(kAdminPasswordName, QString::fromLatin1(kAdminPassword));
+        session.passwords().set(kKeystorePasswordName,
+                                QString::fromLatin1(test::kSampleKeystorePassword));
         QVERIFY_OK(session.save(session.filePath()));
         pack = session.resolvePath(session.plan().source);
         QVERIFY(QDir(folder.path()).mkdir(u"colleague"_s));
@@ -247,13 +247,14 @@ private slots:
         } else {
             review.choose(review.writeSecretsOfOtherCluster());
         }
-        QCOMPARE(review.session.secrets().value(kAdminPasswordName), u"Other-Admin"_s);
+        QCOMPARE(review.session.passwords().all().value(kAdminPasswordName), u"Other-Admin"_s);
         review.choose(review.path(u"sample.secrets.json"_s));
         review.choose(review.path(u"cluster.jks"_s));
-        QCOMPARE(review.session.secrets().value(kAdminPasswordName).toLatin1(), kAdminPassword);
+        QCOMPARE(review.session.passwords().all().value(kAdminPasswordName).toLatin1(),
+                 kAdminPassword);
         QVERIFY(QFile::exists(review.path(u"colleague/cluster.jks"_s)));
         const QString saved = secretsFilePathForPlan(review.session.filePath());
-        QCOMPARE(readSecretsFile(saved).value(), review.session.secrets());
+        QCOMPARE(readSecretsFile(saved).value(), review.session.passwords().all());
         QVERIFY(readFile(saved).value().contains("Other-Admin"));
     }
 
@@ -264,7 +265,7 @@ private slots:
         review.driver.waitForDetail(u"Ask whoever"_s);
         review.choose(review.path(u"cluster.jks"_s));
         review.choose(review.writeSecretsOfOtherCluster());
-        QCOMPARE(review.session.secrets(), Secrets());
+        QCOMPARE(review.session.passwords().all(), Secrets());
         review.driver.waitForDetail(u"other.secrets.json does not open cluster.jks"_s);
     }
 
@@ -368,8 +369,8 @@ private slots:
         review.driver.usePackThatNeedsNoJars();
         review.openWithPasswords();
         review.createBundles();
-        review.session.setSecret(kKeystorePasswordName,
-                                 QString::fromLatin1(test::kSampleKeystorePassword));
+        review.session.passwords().set(kKeystorePasswordName,
+                                       QString::fromLatin1(test::kSampleKeystorePassword));
         review.session.update({}, [&review](ClusterPlan &plan) {
             plan.cluster.timeZone = u"Europe/Berlin"_s;
             test::addSampleKeystore(plan, review.folder.path());
@@ -428,7 +429,9 @@ private slots:
         const QString host = u"salve2"_s;
         review.session.update(
             {}, [&host](ClusterPlan &plan) { plan.eventStore.zookeeperQuorum.last() = host; });
-        QCOMPARE(std::ranges::count(review.session.issues(), u"hosts/"_s + host, &Issue::where), 1);
+        QCOMPARE(std::ranges::count(review.session.issues().ofRules(), u"hosts/"_s + host,
+                                    &Issue::where),
+                 1);
         review.session.connectionTests().setTaskFactory([&host](const ProbeInput &) {
             const QString key = u"eventStore/zookeeperQuorum"_s;
             return QList{test::fakeConnectionTest(ServiceId::ZooKeeper, u"first:2181"_s, key, {{}}),

@@ -124,7 +124,7 @@ private slots:
             driver.next();
             QCOMPARE(driver.step(), step);
         }
-        QVERIFY(driver.session().isStepVisited(u"event-store"_s));
+        QVERIFY(driver.session().visitedSteps().contains(u"event-store"_s));
     }
 
     void deployed_plan_keeps_its_steps_in_a_window_without_pages_for_the_operation()
@@ -140,7 +140,7 @@ private slots:
     {
         FivePageWizardDriver driver;
         QVERIFY(driver.wizard().goToStep(u"c"_s));
-        driver.session().setConnectionTestIssues(
+        driver.session().issues().setOfConnectionTests(
             {{.id = u"test.failed"_s, .where = u"cluster"_s, .message = u"A test has failed"_s}});
         driver.fill(u"cEdit"_s, {});
         QCOMPARE(driver.reason(), u"Fix 1 error to continue"_s);
@@ -241,10 +241,10 @@ private slots:
             {.summary = u"1 connection not tested"_s, .state = State::Warning});
         QVERIFY(driver.isNextEnabled());
         QCOMPARE(driver.reason(), u"1 connection not tested (you can continue)"_s);
-        driver.session().setConnectionTestIssues({{.id = u"test.limit"_s,
-                                                   .severity = Severity::Warning,
-                                                   .where = u"cluster"_s,
-                                                   .message = u"A limit is low"_s}});
+        driver.session().issues().setOfConnectionTests({{.id = u"test.limit"_s,
+                                                         .severity = Severity::Warning,
+                                                         .where = u"cluster"_s,
+                                                         .message = u"A limit is low"_s}});
         driver.page(u"c"_s)->setStatus({.summary = u"1 jar is missing"_s, .state = State::Warning});
         QVERIFY(driver.wizard().goToStep(u"c"_s));
         QCOMPARE(driver.reason(), u"1 jar is missing, 1 warning (you can continue)"_s);
@@ -493,11 +493,11 @@ private slots:
         session.start(plan);
         session.deferValidation();
         SetupWizard wizard(session, {fivePages()});
-        QSignalSpy issuesChangedSpy(&session, &PlanSession::issuesChanged);
+        QSignalSpy issuesChangedSpy(&session.issues(), &PlanIssues::changed);
         wizard.show();
-        QVERIFY(session.issues().isEmpty());
+        QVERIFY(session.issues().ofRules().isEmpty());
         QVERIFY(issuesChangedSpy.wait(test::kBackgroundWorkTimeoutMs));
-        QCOMPARE(countIssues(session.issues()).errors, 1);
+        QCOMPARE(countIssues(session.issues().ofRules()).errors, 1);
     }
 
     void next_button_opens_a_page_that_was_not_yet_created()

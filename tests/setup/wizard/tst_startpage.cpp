@@ -122,7 +122,7 @@ private slots:
         driver.click(u"returnToPlanButton"_s);
         QVERIFY(driver.find(u"page-databases"_s)->isVisible());
         QCOMPARE(driver.session().plan().cluster.domain, u"typed"_s);
-        QVERIFY(driver.session().secrets().values().contains("secret"_L1));
+        QVERIFY(driver.session().passwords().all().values().contains("secret"_L1));
     }
 
     void deleted_recent_plan_is_not_listed()
@@ -169,7 +169,7 @@ private slots:
         }
         leaveAndReopen(createDefaultPlan(), ids.indexOf(u"databases"_s));
         QCOMPARE(driver.step(), u"nodes"_s); // The addresses are missing.
-        QCOMPARE(countIssues(driver.session().issues()).errors, 0);
+        QCOMPARE(countIssues(driver.session().issues().ofRules()).errors, 0);
     }
 };
 

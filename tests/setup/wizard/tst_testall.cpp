@@ -97,10 +97,10 @@ struct ReviewPageFixture {
     {
         tests().disableAutomaticTests(); // These tests are about the button.
         tests().setTaskFactory([tasks](const ProbeInput &) { return tasks; });
-        driver.session().setSecrets(
+        driver.session().passwords().setAll(
             {{kDatabasePasswordName, u"s3cret"_s}, {kSvnPasswordName, u"s3cret"_s}});
         for (const QString &step : driver.wizard().stepIds())
-            driver.session().markStepVisited(step);
+            driver.session().visitedSteps().add(step);
         driver.wizard().resize(1180, 800);
         driver.wizard().goToStep(u"review"_s);
         driver.showTab(ReviewTab::Drawing);
@@ -195,7 +195,7 @@ private slots:
         QCOMPARE(fixture.cardLabel(kHBaseCardId), u"HBase 1.1.2, Test passed"_s);
         QCOMPARE(fixture.cardIssueText(kHdfsCardId), u"hbase1.example.com:9000 is in safe mode"_s);
         QVERIFY(fixture.cardLabel(kSubversionCardId).contains("No response"_L1));
-        QTRY_COMPARE(errorAndWarningCountText(countIssues(fixture.driver.session().allIssues())),
+        QTRY_COMPARE(errorAndWarningCountText(countIssues(fixture.driver.session().issues().all())),
                      u"4 errors, 1 warning"_s);
         QVERIFY(fixture.cardIssueText(kSubversionCardId).contains("refuses"_L1));
         for (const ProbeReport &report : fixture.tests().reports())
@@ -245,7 +245,7 @@ private slots:
     void server_without_a_password_is_reported()
     {
         ReviewPageFixture fixture(sampleConnectionTests());
-        fixture.driver.session().setSecrets({{kSvnPasswordName, u"s3cret"_s}});
+        fixture.driver.session().passwords().setAll({{kSvnPasswordName, u"s3cret"_s}});
         fixture.driver.click(u"testAllButton"_s);
         QTRY_VERIFY(fixture.statusText().startsWith("Tested at"_L1));
         fixture.driver.click(u"enterPasswordButton"_s);

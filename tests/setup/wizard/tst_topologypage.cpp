@@ -35,7 +35,7 @@ ClusterPlan planWithSharedAddress()
 struct ReviewPageFixture {
     explicit ReviewPageFixture(const ClusterPlan &plan) : driver(plan)
     {
-        driver.session().markStepVisited(u"review"_s);
+        driver.session().visitedSteps().add(u"review"_s);
         driver.wizard().resize(1366, 768);
         driver.wizard().goToStep(u"review"_s);
         driver.showTab(ReviewTab::Drawing);
@@ -94,7 +94,7 @@ private slots:
         const auto issue = [](Severity severity, const QString &message) {
             return Issue{u"import.test"_s, severity, u"nodes/1/port"_s, message};
         };
-        fixture.driver.session().setImportIssues(
+        fixture.driver.session().issues().setOfImport(
             {issue(Severity::Warning, u"A warning"_s), issue(Severity::Error, u"An error"_s)});
         QVERIFY(fixture.view->card(u"node:receiver2"_s).toolTip().endsWith("\nAn error"_L1));
     }

@@ -113,7 +113,7 @@ private slots:
         QCOMPARE(plan.eventStore.zookeeperQuorum.size(), 3);
         QCOMPARE(plan.deploymentSync.autoCommitNodeId, u"receiver1"_s);
         QCOMPARE(plan.spark.masterCount, referencePlan.spark.masterCount);
-        const QList<Issue> issues = driver.session().issues();
+        const QList<Issue> issues = driver.session().issues().ofRules();
         QVERIFY2(countIssues(issues).errors == 0, qPrintable(issues.value(0).message));
         driver.wizard().showStartPage();
         QVERIFY(

@@ -152,7 +152,7 @@ void TestWalkthrough::bundles_equal_those_from_the_command_line_for_the_saved_pl
 void TestWalkthrough::going_back_and_forward_keeps_every_input()
 {
     PlanSession &session = m_user->driver().session();
-    const Secrets secrets = session.secrets();
+    const Secrets secrets = session.passwords().all();
     const int undoStepCount = session.undoStack().count();
     const QStringList ids = m_user->driver().wizard().stepIds();
     for (qsizetype i = ids.indexOf(u"review"_s); i > 0; --i) {
@@ -166,7 +166,7 @@ void TestWalkthrough::going_back_and_forward_keeps_every_input()
         QCOMPARE(m_user->driver().step(), ids[i]);
         QCOMPARE(m_user->plan(), m_samplePlan);
     }
-    QCOMPARE(session.secrets(), secrets);
+    QCOMPARE(session.passwords().all(), secrets);
     QCOMPARE(session.undoStack().count(), undoStepCount);
 }
 

@@ -57,7 +57,7 @@ struct IssueListWindow {
         for (int i = 0; i < nodesWithoutAddress; ++i)
             plan.nodes[i].ip.clear();
         session.start(plan);
-        session.revealMissingValueIssues();
+        session.issues().revealMissingValues();
         auto *layout = new QVBoxLayout(&window);
         layout->addWidget(new QTreeView, 1);
         list = new PlanIssueList(session, {u"nodes"_s}, u"issues"_s, &window);
@@ -221,7 +221,7 @@ private slots:
     {
         IssueListWindow fixture(1);
         QSignalSpy requestSpy(fixture.list, &PlanIssueList::fieldRequested);
-        const QList<Issue> issues = fixture.session.issuesForSettings({u"nodes"_s});
+        const QList<Issue> issues = fixture.session.issues().ofSettings({u"nodes"_s});
         QVERIFY(!issues.isEmpty());
         QVERIFY(fixture.isActive);
         QVERIFY(fixture.list->accessibleDescription().contains(issues.first().message));

@@ -68,11 +68,11 @@ ConnectionPanel::ConnectionPanel(PlanSession &session, ServiceIds serviceIds,
     m_testButton->setFocusPolicy(Qt::TabFocus);
     connect(m_testButton, &QPushButton::clicked, this, &ConnectionPanel::startOrStopTests);
     connect(&m_connectionTests, &ConnectionTests::changed, this, &ConnectionPanel::refresh);
-    connect(&session, &PlanSession::issuesChanged, this, &ConnectionPanel::refresh);
+    connect(&session.issues(), &PlanIssues::changed, this, &ConnectionPanel::refresh);
     connect(&session, &PlanSession::planChanged, this, &ConnectionPanel::clearError);
-    connect(&session, &PlanSession::secretsChanged, this, &ConnectionPanel::clearError);
+    connect(&session.passwords(), &SessionPasswords::changed, this, &ConnectionPanel::clearError);
     connect(&session, &PlanSession::planChanged, this, &ConnectionPanel::noteEdit);
-    connect(&session, &PlanSession::secretsChanged, this, [this] {
+    connect(&session.passwords(), &SessionPasswords::changed, this, [this] {
         if (isTextField(QApplication::focusWidget()))
             noteEdit();
     });
@@ -204,7 +204,7 @@ void ConnectionPanel::refresh()
         rows.removeIf([](const CheckRow &row) { return row.id == kDriverNotRunRowId; });
         rows.prepend(*m_jarRow);
         // The row offers a jar that is on this computer, so that one cause has one row.
-        for (const Issue &issue : m_session.issuesForSettings(m_issueSettings)) {
+        for (const Issue &issue : m_session.issues().ofSettings(m_issueSettings)) {
             const auto isRowOfIssue = [&issue](const CheckRow &row) { return row.id == issue.id; };
             if (issue.has(IssueFlag::MissingJar) && rows.removeIf(isRowOfIssue) > 0)
                 rows.first().actions.prepend(issueAction(issue));
@@ -246,7 +246,7 @@ void ConnectionPanel::refreshButton()
 /// the first one and counts the others.
 QList<CheckRow> ConnectionPanel::issueRows()
 {
-    const QList<Issue> issues = m_session.issuesForSettings(m_issueSettings);
+    const QList<Issue> issues = m_session.issues().ofSettings(m_issueSettings);
     QList<CheckRow> rows;
     for (const Issue &issue : issues) {
         if (std::ranges::contains(rows, issue.id, &CheckRow::id))

@@ -51,25 +51,25 @@ PlanPage::PlanPage(PlanSession &session, QString heading, QString subtitle,
             reload();
     };
     connect(&session, &PlanSession::planChanged, this, reloadIfVisible);
-    connect(&session, &PlanSession::issuesChanged, this, reloadIfVisible);
+    connect(&session.issues(), &PlanIssues::changed, this, reloadIfVisible);
     // This connection is queued, because the field must have loaded the password.
-    connect(&session, &PlanSession::secretsChanged, this, &PlanPage::leaveFilledInPassword,
-            Qt::QueuedConnection);
+    connect(&session.passwords(), &SessionPasswords::changed, this,
+            &PlanPage::leaveFilledInPassword, Qt::QueuedConnection);
 }
 
 QList<Issue> PlanPage::pageIssues() const
 {
-    return issuesOfSettings(m_session.allIssues(), m_settingPathPrefixes);
+    return issuesOfSettings(m_session.issues().all(), m_settingPathPrefixes);
 }
 
 int PlanPage::blockingErrorCount() const
 {
-    return int(countIssues(m_session.issuesForSettings(m_settingPathPrefixes)).errors);
+    return int(countIssues(m_session.issues().ofSettings(m_settingPathPrefixes)).errors);
 }
 
 QList<Issue> PlanPage::missingValueIssues() const
 {
-    return issuesOfSettings(m_session.missingValueIssues(), m_settingPathPrefixes);
+    return issuesOfSettings(m_session.issues().missingValues(), m_settingPathPrefixes);
 }
 
 bool PlanPage::isComplete() const
@@ -81,7 +81,7 @@ bool PlanPage::isComplete() const
 void PlanPage::initializePage()
 {
     reload();
-    m_session.markStepVisited(objectName().section(u'-', 1));
+    m_session.visitedSteps().add(objectName().section(u'-', 1));
 }
 
 bool PlanPage::focusField(const QString &planKey)
@@ -95,7 +95,7 @@ void PlanPage::focusInitialField()
     // Do not focus an empty field for a jar path, such as that of the JDBC driver. The user can
     // leave it empty for now, because the Review page later offers to download the jar.
     const QStringList emptyJarKeys = emptyJarSettingKeys(plan());
-    QList<Issue> errors = m_session.issuesForSettings(m_settingPathPrefixes);
+    QList<Issue> errors = m_session.issues().ofSettings(m_settingPathPrefixes);
     errors.removeIf([](const Issue &issue) { return issue.severity != Severity::Error; });
     for (const Issue &issue : missingValueIssues() + errors) {
         const std::optional<PlanValue> value = valueAt(plan(), issue.where);

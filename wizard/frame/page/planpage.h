@@ -70,7 +70,7 @@ public:
 
     const QString &heading() const { return m_heading; }
     const QStringList &settingPathPrefixes() const { return m_settingPathPrefixes; }
-    /// Returns the part of PlanSession::allIssues() that concerns the settings on this page.
+    /// Returns the part of PlanIssues::all() that concerns the settings on this page.
     QList<Issue> pageIssues() const;
     /// Returns the number of validation errors on this page, which the user must fix to continue.
     int blockingErrorCount() const;

@@ -21,7 +21,7 @@ ClusterKeys::ClusterKeys(PlanSession &session) : m_session(session)
     connect(&m_inspectionDelayTimer, &QTimer::timeout, this, &ClusterKeys::startKeystoreInspection);
     connect(&m_inspectionWatcher, &QFutureWatcherBase::finished, this, [this] {
         if (!m_inspectionWatcher.isCanceled())
-            m_session.setKeystoreInspection(m_inspectionWatcher.result());
+            m_session.inspectedFiles().setKeystore(m_inspectionWatcher.result());
         emit changed();
     });
     connect(&m_keytoolWatcher, &QFutureWatcherBase::finished, this, [this] {
@@ -35,12 +35,12 @@ ClusterKeys::ClusterKeys(PlanSession &session) : m_session(session)
         m_isBusy = false;
     });
     connect(&m_keystoreWatcher, &FileWatcher::changed, this, [this] {
-        m_session.setKeystoreInspection(std::nullopt);
+        m_session.inspectedFiles().setKeystore(std::nullopt);
         startKeystoreInspection();
         emit m_session.awaitedFileChanged();
     });
     connect(&session, &PlanSession::planChanged, this, &ClusterKeys::scheduleInspectionIfChanged);
-    connect(&session, &PlanSession::secretsChanged, this,
+    connect(&session.passwords(), &SessionPasswords::changed, this,
             &ClusterKeys::scheduleInspectionIfChanged);
     scheduleInspectionIfChanged();
 }
@@ -50,9 +50,10 @@ void ClusterKeys::createKeyPairIfMissing()
     if (m_session.plan().security.keystore != kNewKeystorePathPlaceholder || m_isBusy ||
         !m_errorText.isEmpty())
         return;
-    const QList<Issue> nameIssues = issuesOfSettings(
-        m_session.issues() + m_session.missingValueIssues(), {u"nodes"_s, u"cluster/publicName"_s});
-    const QString password = m_session.secrets().value(kKeystorePasswordName);
+    const QList<Issue> nameIssues =
+        issuesOfSettings(m_session.issues().ofRules() + m_session.issues().missingValues(),
+                         {u"nodes"_s, u"cluster/publicName"_s});
+    const QString password = m_session.passwords().all().value(kKeystorePasswordName);
     if (!m_createdKeystorePath.isEmpty() &&
         isJksPasswordCorrect(readRegularFile(m_createdKeystorePath).value_or(QByteArray()),
                              password))
@@ -72,8 +73,9 @@ void ClusterKeys::createOrRenewKeystore(CertificateRenewal renewal)
     m_errorText.clear();
     m_keystorePathBeforeKeytoolRun = m_session.plan().security.keystore;
     GeneratedPasswords &passwords = m_session.generatedPasswords();
-    if (!hasKeystoreFile(m_session.plan()) && !m_session.secrets().contains(kKeystorePasswordName))
-        m_session.setSecret(kKeystorePasswordName, generatePassword());
+    if (!hasKeystoreFile(m_session.plan()) &&
+        !m_session.passwords().all().contains(kKeystorePasswordName))
+        m_session.passwords().set(kKeystorePasswordName, generatePassword());
     emit changed();
     // Save the keystore's password before creating the keystore. If the password were lost, nobody
     // could open the keystore.
@@ -111,7 +113,7 @@ ClusterPlan ClusterKeys::planWithAbsoluteKeystorePath() const
 void ClusterKeys::scheduleInspectionIfChanged()
 {
     const QString keystore = planWithAbsoluteKeystorePath().security.keystore;
-    const QString password = m_session.secrets().value(kKeystorePasswordName);
+    const QString password = m_session.passwords().all().value(kKeystorePasswordName);
     m_keystoreWatcher.watch(hasKeystoreFile(m_session.plan()) ? keystore : QString());
     if (keystore == m_inspectedKeystorePath && password == m_inspectedKeystorePassword)
         return;
@@ -119,7 +121,7 @@ void ClusterKeys::scheduleInspectionIfChanged()
     m_inspectionWatcher.setFuture({});
     m_errorText.clear();
     if (std::exchange(m_inspectedKeystorePath, keystore) != keystore)
-        m_session.setKeystoreInspection(std::nullopt);
+        m_session.inspectedFiles().setKeystore(std::nullopt);
     if (hasKeystoreFile(m_session.plan()))
         m_inspectionDelayTimer.start();
     emit changed();
@@ -136,7 +138,7 @@ void ClusterKeys::startKeytool(CertificateRenewal renewal)
 {
     m_keytoolWatcher.setFuture(
         runInBackground(ensureKeyPairExists, planWithAbsoluteKeystorePath(), m_session.filePath(),
-                        m_session.secrets().value(kKeystorePasswordName), renewal));
+                        m_session.passwords().all().value(kKeystorePasswordName), renewal));
 }
 
 void ClusterKeys::finish(const Result<KeyPair> &pair)

@@ -99,7 +99,7 @@ ConnectionTests::ConnectionTests(PlanSession &session)
     };
     connect(&m_testListRebuildTimer, &QTimer::timeout, this, refreshTestList);
     connect(&m_testListRebuildTimer, &QTimer::timeout, this, &ConnectionTests::testChangedDrivers);
-    connect(&session, &PlanSession::issuesChanged, this, &ConnectionTests::testChangedDrivers,
+    connect(&session.issues(), &PlanIssues::changed, this, &ConnectionTests::testChangedDrivers,
             Qt::QueuedConnection);
     connect(&session, &PlanSession::planChanged, &m_testListRebuildTimer,
             qOverload<>(&QTimer::start));
@@ -107,10 +107,11 @@ ConnectionTests::ConnectionTests(PlanSession &session)
         discardAllRuns();
         m_guardByService.clear();
     });
-    connect(&session, &PlanSession::secretsChanged, this,
+    connect(&session.passwords(), &SessionPasswords::changed, this,
             &ConnectionTests::confirmAddressesOfNewPasswords);
-    connect(&session, &PlanSession::secretsChanged, this, refreshTestList);
-    connect(&session, &PlanSession::passwordEntered, this, &ConnectionTests::testEnteredPassword);
+    connect(&session.passwords(), &SessionPasswords::changed, this, refreshTestList);
+    connect(&session.passwords(), &SessionPasswords::entered, this,
+            &ConnectionTests::testEnteredPassword);
 }
 
 void ConnectionTests::setTaskFactory(const ProbeTaskFactory &factory)
@@ -378,7 +379,7 @@ void ConnectionTests::reportIssuesToSession()
              .message = report.summary,
              .fix = suggestedPlanFix.apply ? suggestedPlanFix : Fix{report.hint}});
     }
-    m_session.setConnectionTestIssues(issues);
+    m_session.issues().setOfConnectionTests(issues);
 }
 
 void ConnectionTests::invalidateTestCache()

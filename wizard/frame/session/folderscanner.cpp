@@ -19,7 +19,7 @@ FolderScanner::FolderScanner(PlanSession &session) : m_session(session)
     connect(&m_scanDelayTimer, &QTimer::timeout, this, &FolderScanner::startFolderAndJarScan);
     connect(&m_scanWatcher, &QFutureWatcherBase::finished, this, [this] {
         if (!m_scanWatcher.isCanceled())
-            m_session.setFolderAndJarScanResults(m_scanWatcher.result());
+            m_session.inspectedFiles().setFoldersAndJars(m_scanWatcher.result());
     });
     connect(&session, &PlanSession::planReplaced, this, [this] { m_lastScannedPaths.reset(); });
     connect(&session, &PlanSession::planChanged, this, &FolderScanner::scheduleFolderScanIfNeeded);

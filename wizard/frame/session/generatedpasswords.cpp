@@ -51,7 +51,7 @@ GeneratedPasswords::GeneratedPasswords(PlanSession &session) : m_session(session
     connect(&session, &PlanSession::planChanged, this, &GeneratedPasswords::loadRequiredPasswords);
     connect(&session, &PlanSession::fileStateChanged, this,
             &GeneratedPasswords::savePasswordsIfPlanIsSaved);
-    connect(&session, &PlanSession::secretsChanged, this, &GeneratedPasswords::changed);
+    connect(&session.passwords(), &SessionPasswords::changed, this, &GeneratedPasswords::changed);
     connect(&session, &PlanSession::planChanged, this, &GeneratedPasswords::watchSecretsFile);
     connect(&session, &PlanSession::fileStateChanged, this, &GeneratedPasswords::watchSecretsFile);
     connect(&m_secretsFileWatcher, &FileWatcher::changed, this,
@@ -68,7 +68,7 @@ void GeneratedPasswords::setKeyring(Keyring &keyring)
 
 bool GeneratedPasswords::isProtected(const QString &name) const
 {
-    const QString password = m_session.secrets().value(name);
+    const QString password = m_session.passwords().all().value(name);
     return m_requiredPasswordNames.contains(name) && !password.isEmpty() &&
            !m_enteredNames.contains(name) && !isWrongKeystorePassword(m_session, name, password);
 }
@@ -76,7 +76,7 @@ bool GeneratedPasswords::isProtected(const QString &name) const
 void GeneratedPasswords::enter(const QString &name, const QString &text)
 {
     m_enteredNames.insert(name);
-    m_session.setSecret(name, text.isEmpty() ? std::nullopt : std::optional(text));
+    m_session.passwords().set(name, text.isEmpty() ? std::nullopt : std::optional(text));
 }
 
 Result<> GeneratedPasswords::change(const QString &name, const QString &password)
@@ -97,7 +97,7 @@ void GeneratedPasswords::replace(const QString &name, const QString &password)
 {
     adoptSecretsFile();
     m_enteredNames.remove(name);
-    m_session.setSecret(name, password);
+    m_session.passwords().set(name, password);
     emit changed();
     save();
 }
@@ -105,13 +105,13 @@ void GeneratedPasswords::replace(const QString &name, const QString &password)
 bool GeneratedPasswords::canGenerate(const QString &name) const
 {
     return name == kAdminPasswordName && !m_session.plan().security.adminPasswordExists &&
-           !m_session.secrets().contains(name) && !m_savedPasswords.contains(name);
+           !m_session.passwords().all().contains(name) && !m_savedPasswords.contains(name);
 }
 
 void GeneratedPasswords::generate(const QString &name)
 {
     m_enteredNames.remove(name);
-    m_session.setSecret(name, generatePassword());
+    m_session.passwords().set(name, generatePassword());
     save();
 }
 
@@ -142,12 +142,12 @@ void GeneratedPasswords::adoptSecretsFile()
         if (password.isEmpty() || password == known.password)
             continue;
         m_savedPasswords.insert(name, {password, SavedPassword::Place::File});
-        const QString own = m_session.secrets().value(name, password);
+        const QString own = m_session.passwords().all().value(name, password);
         if (own != password && (isWrongKeystorePassword(m_session, name, password) ||
                                 !keepReplacedSecretForPlan(m_planFile, name, own)))
             continue;
         m_enteredNames.remove(name);
-        m_session.setSecret(name, password);
+        m_session.passwords().set(name, password);
         emit changed();
     }
 }
@@ -170,13 +170,14 @@ void GeneratedPasswords::saveChangedPasswords(const std::function<void(const Res
         else
             onDone(std::unexpected(saved.error()));
     };
-    store().save(name, m_session.secrets().value(name), ignoreReplyIfPlanChanges(finish));
+    store().save(name, m_session.passwords().all().value(name), ignoreReplyIfPlanChanges(finish));
 }
 
 QString GeneratedPasswords::storageLocationMessage(const QString &name) const
 {
-    const bool hasPassword = m_session.secrets().contains(name);
-    if (hasPassword && isWrongKeystorePassword(m_session, name, m_session.secrets().value(name)))
+    const bool hasPassword = m_session.passwords().all().contains(name);
+    if (hasPassword &&
+        isWrongKeystorePassword(m_session, name, m_session.passwords().all().value(name)))
         return tr("This password does not open the keystore, so it is not saved.");
     if (hasPassword && !unsavedPasswordNames().contains(name))
         return savedPasswordMessage(name, m_savedPasswords.value(name), m_planFile);
@@ -210,7 +211,7 @@ void GeneratedPasswords::loadRequiredPasswords()
     const QStringList names = generatedPasswordNames(m_session.plan());
     const QStringList previousPasswordNames = std::exchange(m_requiredPasswordNames, names);
     if (previousPasswordNames.contains(kAdminPasswordName) && !names.contains(kAdminPasswordName))
-        m_session.setSecret(kAdminPasswordName, std::nullopt);
+        m_session.passwords().set(kAdminPasswordName, std::nullopt);
     for (const QString &name : names) {
         if (!previousPasswordNames.contains(name))
             load(name, name == kAdminPasswordName &&
@@ -241,7 +242,8 @@ void GeneratedPasswords::load(const QString &name, bool generatesIfAbsent)
         } else if (saved->exists()) {
             applySavedPassword(name, *saved);
         } else if (generatesIfAbsent && saved->place == SavedPassword::Place::Nowhere &&
-                   m_requiredPasswordNames.contains(name) && !m_session.secrets().contains(name)) {
+                   m_requiredPasswordNames.contains(name) &&
+                   !m_session.passwords().all().contains(name)) {
             generate(name);
         }
     };
@@ -270,8 +272,8 @@ void GeneratedPasswords::reloadSecretsFile()
 void GeneratedPasswords::applySavedPassword(const QString &name, const SavedPassword &saved)
 {
     m_savedPasswords.insert(name, saved);
-    if (m_requiredPasswordNames.contains(name) && !m_session.secrets().contains(name))
-        m_session.setSecret(name, saved.password);
+    if (m_requiredPasswordNames.contains(name) && !m_session.passwords().all().contains(name))
+        m_session.passwords().set(name, saved.password);
     emit changed();
 }
 
@@ -279,7 +281,7 @@ QStringList GeneratedPasswords::unsavedPasswordNames() const
 {
     QStringList names = m_requiredPasswordNames;
     names.removeIf([this](const QString &name) {
-        const QString password = m_session.secrets().value(name);
+        const QString password = m_session.passwords().all().value(name);
         return password.isEmpty() || password == m_savedPasswords.value(name).password ||
                isWrongKeystorePassword(m_session, name, password);
     });

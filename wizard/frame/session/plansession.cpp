@@ -6,13 +6,11 @@
 #include "base/plan/databases.h"
 #include "base/plan/planjson.h"
 #include "base/plan/planpaths.h"
-#include "base/plan/planvalues.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
 #include "frame/session/clusterkeys.h"
 #include "frame/session/connectiontests.h"
 #include "frame/session/deploymentstate.h"
-#include "frame/session/fixinwindow.h"
 #include "frame/session/generatedpasswords.h"
 #include "frame/session/recentplans.h"
 #include "frame/session/rememberedpasswords.h"
@@ -20,12 +18,10 @@
 #include "setup/keys/keypair.h"
 #include "setup/rules/derivedvalues.h"
 #include "setup/rules/initialplan.h"
-#include "setup/rules/validate.h"
 
 #include <QDir>
 #include <QFileInfo>
 #include <QRegularExpression>
-#include <QStringTokenizer>
 #include <QUndoCommand>
 #include <QUuid>
 
@@ -44,58 +40,6 @@ bool hasInstalledDriver(const PackInspectionResults &packs, const DatabaseType &
     };
     return (packs.source && hasDriver(*packs.source)) ||
            std::ranges::any_of(packs.homes, hasDriver);
-}
-
-/// Returns whether `settingPath` equals `prefix` or is below it, as "cluster/domain" is below
-/// "cluster". The function avoids allocations, because it runs for every issue after each
-/// keystroke.
-bool matchesSettingPrefix(QStringView settingPath, QStringView prefix)
-{
-    const QStringTokenizer keys(settingPath, u'/');
-    auto key = keys.begin();
-    for (const QStringView prefixSegment : QStringTokenizer(prefix, u'/')) {
-        if (key == keys.end() || (prefixSegment != u"*" && prefixSegment != *key))
-            return false;
-        ++key;
-    }
-    return true;
-}
-
-/// Returns `secrets` with its keys adjusted after the plan was edited from `before` to `after`. The
-/// password of the first database connection is always stored under the key kDatabasePasswordName.
-/// If another connection becomes the first, the passwords of both connections get new keys.
-Secrets withDatabasePasswordsRenamed(Secrets secrets, const ClusterPlan &before,
-                                     const ClusterPlan &after)
-{
-    const QString name = passwordName(before, after.connection());
-    if (name == kDatabasePasswordName)
-        return secrets;
-    const auto renameSecret = [&secrets](const QString &from, const QString &to) {
-        if (secrets.contains(from))
-            secrets.insert(to, secrets.take(from));
-    };
-    renameSecret(kDatabasePasswordName, passwordName(after, before.connection()));
-    renameSecret(name, kDatabasePasswordName);
-    return secrets;
-}
-
-/// Returns the index of the node to which `file` belongs, or -1 if there is none. The file may be
-/// in the node's folder on this computer, or on its host as "HOST:FOLDER/PATH".
-qsizetype indexOfNodeOwningFile(const ClusterPlan &plan, const QString &file)
-{
-    const auto node = std::ranges::find_if(plan.nodes, [&file](const NodePlan &candidate) {
-        const QString &path = candidate.currentConfigurationPath();
-        return !path.isEmpty() && file.startsWith(path + u'/');
-    });
-    return node == plan.nodes.end() ? -1 : node - plan.nodes.begin();
-}
-
-/// Returns true for a missing keystore, which the Review page creates, and for a missing jar that
-/// is not on this computer. MissingJars reports such a jar, and offers its download.
-bool isResolvedByDeployment(const Issue &issue)
-{
-    return issue.has(IssueFlag::PendingKeystore) ||
-           (issue.has(IssueFlag::MissingJar) && !issue.fix.apply);
 }
 
 } // namespace
@@ -147,6 +91,7 @@ PlanSession::PlanSession()
       m_sandbox(std::make_unique<SandboxRun>(*this))
 {
     connect(&m_undoStack, &QUndoStack::cleanChanged, this, &PlanSession::fileStateChanged);
+    connect(&m_files, &InspectedFiles::changed, this, &PlanSession::followInspectedFiles);
 }
 
 PlanSession::~PlanSession() = default;
@@ -154,7 +99,7 @@ PlanSession::~PlanSession() = default;
 ClusterPlan PlanSession::planWithDownloadedJars() const
 {
     ClusterPlan plan = m_plan;
-    useDownloadedJars(plan, m_packInspectionResults);
+    useDownloadedJars(plan, packs());
     return plan;
 }
 
@@ -208,92 +153,12 @@ void PlanSession::finishTypingInCell(bool isKept)
     emit typingInCellFinished(isKept);
 }
 
-const QList<Issue> &PlanSession::issues() const
-{
-    if (!m_isIssueCacheValid && !m_isValidationDeferred) {
-        m_issues = validate(planWithDownloadedJars(), profile(), m_packInspectionResults);
-        m_issues.removeIf(isResolvedByDeployment);
-        m_issues.removeIf(
-            [](const Issue &issue) { return issue.has(IssueFlag::FollowsFromChoice); });
-        for (Issue &issue : m_issues)
-            issue.fix = fixInWindow(issue);
-        std::ranges::stable_sort(m_issues, std::ranges::greater{}, &Issue::severity);
-        const auto missing =
-            std::stable_partition(m_issues.begin(), m_issues.end(), [this](const Issue &issue) {
-                return !isMissingValueIssue(issue);
-            });
-        m_missingValueIssues = QList<Issue>(missing, m_issues.end());
-        m_issues.erase(missing, m_issues.end());
-        m_isIssueCacheValid = true;
-    }
-    return m_issues;
-}
-
-QList<Issue> PlanSession::allIssues() const
-{
-    QList<Issue> combinedIssues = issues() + importIssues() + m_connectionTestIssues;
-    std::ranges::stable_sort(combinedIssues, std::ranges::greater{}, &Issue::severity);
-    return combinedIssues;
-}
-
-QList<Issue> PlanSession::importIssues() const
-{
-    const auto affectedSettingValue = [](const ClusterPlan &plan, const Issue &issue) {
-        return valueAt(plan, issue.where).value_or(PlanValue()).value;
-    };
-    QList<Issue> remainingIssues;
-    for (Issue issue : m_importIssues) {
-        if (affectedSettingValue(m_plan, issue) != affectedSettingValue(m_importedPlan, issue))
-            continue;
-        // If the issue was found in a configuration file of one node, show it in that node's table
-        // row, even if it concerns a cluster-wide setting.
-        if (const qsizetype index = indexOfNodeOwningFile(m_importedPlan, issue.place.file);
-            index >= 0) {
-            const NodePlan *node = m_plan.node(m_importedPlan.nodes[index].id);
-            if (node == nullptr)
-                continue;
-            issue.where = u"nodes/%1/id"_s.arg(node - m_plan.nodes.constData());
-        }
-        remainingIssues.append(issue);
-    }
-    return remainingIssues;
-}
-
-void PlanSession::setImportIssues(const QList<Issue> &issues)
-{
-    m_importIssues = issues;
-    // The session runs the rules itself.
-    m_importIssues.removeIf(
-        [rules = ruleIds()](const Issue &issue) { return rules.contains(issue.id); });
-    m_importedPlan = m_plan;
-    emit issuesChanged();
-}
-
-const QList<Issue> &PlanSession::missingValueIssues() const
-{
-    issues();
-    return m_missingValueIssues;
-}
-
-void PlanSession::revealMissingValueIssues()
-{
-    if (std::exchange(m_shouldReportEmptyRequiredFields, true) || m_areAllStepsVisited)
-        return;
-    m_isIssueCacheValid = false;
-    emit issuesChanged();
-}
-
 void PlanSession::resumeValidation()
 {
     if (!std::exchange(m_isValidationDeferred, false))
         return;
     fillInDiscoveredJars();
-    emit issuesChanged();
-}
-
-QList<Issue> PlanSession::issuesForSettings(const QStringList &settingPrefixes) const
-{
-    return issuesOfSettings(issues(), settingPrefixes);
+    emit m_issues.changed();
 }
 
 void PlanSession::applyFix(const Issue &issue)
@@ -307,66 +172,6 @@ void PlanSession::applyFix(const Issue &issue)
 const ProductProfile *PlanSession::profile() const
 {
     return profileById(m_plan.product);
-}
-
-void PlanSession::setProductPackInspection(const std::optional<PackInspectionResult> &inspection)
-{
-    PackInspectionResults packs = m_packInspectionResults;
-    packs.source = inspection;
-    setPackInspectionResults(packs);
-}
-
-void PlanSession::setFolderAndJarScanResults(PackInspectionResults results)
-{
-    results.source = m_packInspectionResults.source;
-    results.keystore = m_packInspectionResults.keystore;
-    setPackInspectionResults(results);
-}
-
-void PlanSession::setKeystoreInspection(const std::optional<KeystoreInspectionResult> &inspection)
-{
-    PackInspectionResults packs = m_packInspectionResults;
-    packs.keystore = inspection;
-    setPackInspectionResults(packs);
-}
-
-void PlanSession::setSecrets(const Secrets &secrets)
-{
-    if (secrets == m_secrets)
-        return;
-    const Secrets previous = std::exchange(m_secrets, secrets);
-    for (const QString &name : QStringList(m_newPasswordNames)) {
-        if (name != kAdminPasswordName && previous.value(name) != m_secrets.value(name))
-            setPasswordIsNew(name, false);
-    }
-    emit secretsChanged();
-}
-
-void PlanSession::setPasswordIsNew(const QString &name, bool isNew)
-{
-    if (m_newPasswordNames.contains(name) == isNew)
-        return;
-    if (isNew)
-        m_newPasswordNames.append(name);
-    else
-        m_newPasswordNames.removeOne(name);
-    emit newPasswordNamesChanged();
-}
-
-void PlanSession::clearNewPasswordNames()
-{
-    if (!std::exchange(m_newPasswordNames, {}).isEmpty())
-        emit newPasswordNamesChanged();
-}
-
-void PlanSession::setSecret(const QString &name, const std::optional<QString> &value)
-{
-    Secrets secrets = m_secrets;
-    if (value)
-        secrets.insert(name, *value);
-    else
-        secrets.remove(name);
-    setSecrets(secrets);
 }
 
 QString PlanSession::name() const
@@ -411,21 +216,17 @@ void PlanSession::start(const ClusterPlan &plan, bool hasUnsavedChanges, const Q
     m_currentPlanId = QUuid::createUuid().toString(QUuid::WithoutBraces);
     m_savedFileContent =
         filePath.isEmpty() ? QByteArray() : readRegularFile(filePath).value_or(QByteArray());
-    m_settingsEverFilledIn.clear();
     m_jarSettingsClearedByUser.clear();
     m_filledInDriverPaths.clear();
-    m_connectionTestIssues.clear();
-    m_importIssues.clear();
-    m_shouldReportEmptyRequiredFields = false;
+    m_issues.clear();
     m_isNew = filePath.isEmpty() && !hasUnsavedChanges;
     m_shouldRecomputeDefaults = m_isNew || wasCreatedInWizard(filePath, m_savedFileContent);
-    m_visitedStepIds = m_shouldRecomputeDefaults ? rememberedVisitedSteps(filePath) : QStringList();
-    m_areAllStepsVisited = !m_isNew && m_visitedStepIds.isEmpty();
-    clearNewPasswordNames();
-    setSecrets({});
+    m_visitedSteps.start(filePath, m_isNew, m_shouldRecomputeDefaults);
+    m_passwords.clearNewNames();
+    m_passwords.setAll({});
     emit planReplaced();
     setPlan(plan);
-    emit visitedStepsChanged();
+    emit m_visitedSteps.changed();
     emit fileStateChanged();
 }
 
@@ -459,7 +260,7 @@ Result<> PlanSession::save(const QString &path)
            [&](ClusterPlan &plan) { keepPathTargets(plan, m_filePath, absolutePath); });
     ClusterPlan savedPlan = m_plan;
     savedPlan.security.adminPasswordExists |=
-        m_plan.security.hasCustomAdminPassword && secrets().contains(kAdminPasswordName);
+        m_plan.security.hasCustomAdminPassword && m_passwords.all().contains(kAdminPasswordName);
     relativizeKeystorePath(savedPlan, QFileInfo(absolutePath).dir());
     const QByteArray bytes = planToJson(savedPlan);
     if (Result<> written = writeFile(absolutePath, bytes, kPublicFileMode); !written)
@@ -468,7 +269,7 @@ Result<> PlanSession::save(const QString &path)
         rememberLastOutput(absolutePath, PlanOutput::None); // Another plan may have had this path.
     m_savedFileContent = bytes;
     setCreatedInWizard(absolutePath, bytes, m_shouldRecomputeDefaults);
-    rememberVisitedSteps(absolutePath, m_visitedStepIds);
+    m_visitedSteps.moveTo(absolutePath);
     endUndoMerging();
     m_undoStack.setClean();
     emit fileStateChanged();
@@ -482,7 +283,7 @@ Result<> PlanSession::save(const QString &path)
 /// or recovered.
 bool PlanSession::shouldDomainFollowClusterName() const
 {
-    return isNew() && !isStepVisited(u"review"_s) &&
+    return isNew() && !m_visitedSteps.contains(u"review"_s) &&
            m_plan.cluster.domain == clusteringDomainForName(m_plan.name);
 }
 
@@ -491,49 +292,13 @@ bool PlanSession::hasFileChangedOnDisk() const
     return readRegularFile(m_filePath).value_or(m_savedFileContent) != m_savedFileContent;
 }
 
-bool PlanSession::isStepVisited(const QString &stepId) const
-{
-    return m_areAllStepsVisited || m_visitedStepIds.contains(stepId);
-}
-
-void PlanSession::markStepVisited(const QString &stepId)
-{
-    if (isStepVisited(stepId))
-        return;
-    m_visitedStepIds.append(stepId);
-    rememberVisitedSteps(m_filePath, m_visitedStepIds);
-    emit visitedStepsChanged();
-}
-
-void PlanSession::rememberFilledInSettings()
-{
-    for (const PlanValue &planValue : allPlanValues(m_plan)) {
-        if (planValue.isText() && !valueToText(planValue.value).isEmpty())
-            m_settingsEverFilledIn.insert(planValue.key);
-    }
-}
-
-bool PlanSession::isMissingValueIssue(const Issue &issue) const
-{
-    // Only a plan that was begun here has "missing value" issues. They concern text fields that the
-    // user has never filled in. An issue about the files inside the product zip is always an
-    // ordinary issue.
-    if (m_areAllStepsVisited || m_shouldReportEmptyRequiredFields ||
-        m_settingsEverFilledIn.contains(issue.where) || issue.has(IssueFlag::AboutFiles))
-        return false;
-    const std::optional<PlanValue> found = valueAt(m_plan, issue.where);
-    return found && found->isText() && valueToText(found->value).isEmpty();
-}
-
 void PlanSession::setPlan(const ClusterPlan &plan)
 {
-    const Secrets secrets = withDatabasePasswordsRenamed(m_secrets, m_plan, plan);
+    const ClusterPlan before = m_plan;
     m_plan = plan;
-    if (!m_areAllStepsVisited)
-        rememberFilledInSettings();
-    m_isIssueCacheValid = false;
+    m_issues.followPlan();
     fillInDiscoveredJars();
-    setSecrets(secrets);
+    m_passwords.followConnections(before, m_plan);
     emit planChanged();
 }
 
@@ -541,71 +306,40 @@ void PlanSession::setPlan(const ClusterPlan &plan)
 /// user has not chosen such a driver, so it stays only while it would replace none on a node.
 void PlanSession::fillInDiscoveredJars()
 {
-    if (!isNew() || m_packInspectionResults.jars.discoveredJars.isEmpty())
+    if (!isNew() || packs().jars.discoveredJars.isEmpty())
         return;
     const QStringList emptyKeys = emptyJarSettingKeys(m_plan);
-    const QList<Issue> currentIssues = issues() + missingValueIssues();
+    const QList<Issue> currentIssues = m_issues.ofRules() + m_issues.missingValues();
     for (const Issue &issue : currentIssues) {
         if (!issue.fix.apply || !emptyKeys.contains(issue.where) ||
             m_jarSettingsClearedByUser.contains(issue.where))
             continue;
         issue.fix.apply(m_plan);
-        m_isIssueCacheValid = false;
+        m_issues.invalidate();
     }
     for (DatabaseConnection &connection : m_plan.connections) {
         if (!connection.driverJar.isEmpty() &&
             emptyKeys.contains(connectionPlanKey(connection, "driverJar"_L1)))
             m_filledInDriverPaths.insert(connection.driverJar);
         if (m_filledInDriverPaths.contains(connection.driverJar) &&
-            hasInstalledDriver(m_packInspectionResults, *connection.type)) {
+            hasInstalledDriver(packs(), *connection.type)) {
             connection.driverJar.clear();
             connection.driverClass = connection.type->driverClassNames[0];
-            m_isIssueCacheValid = false;
+            m_issues.invalidate();
         }
     }
 }
 
-void PlanSession::translateIssues()
+void PlanSession::followInspectedFiles(const PackInspectionResults &previous)
 {
-    m_isIssueCacheValid = false;
-    emit issuesChanged();
-}
-
-void PlanSession::setPackInspectionResults(const PackInspectionResults &packs)
-{
-    if (packs == m_packInspectionResults)
-        return;
-    const ClusterPlan before = planWithDownloadedJars();
-    m_packInspectionResults = packs;
-    m_isIssueCacheValid = false;
+    ClusterPlan before = m_plan;
+    useDownloadedJars(before, previous);
+    m_issues.invalidate();
     fillInDiscoveredJars();
     if (planWithDownloadedJars() == before)
-        emit issuesChanged();
+        emit m_issues.changed();
     else
         emit planChanged();
-}
-
-bool matchesAnySettingPrefix(const QString &settingPath, const QStringList &settingPrefixes)
-{
-    const auto includes = [&settingPath](const QString &prefix) {
-        return matchesSettingPrefix(settingPath, prefix);
-    };
-    const auto excludes = [&settingPath](const QString &prefix) {
-        return prefix.startsWith(u'!') &&
-               matchesSettingPrefix(settingPath, QStringView(prefix).sliced(1));
-    };
-    return std::ranges::any_of(settingPrefixes, includes) &&
-           std::ranges::none_of(settingPrefixes, excludes);
-}
-
-QList<Issue> issuesOfSettings(const QList<Issue> &issues, const QStringList &settingPrefixes)
-{
-    QList<Issue> matchingIssues;
-    for (const Issue &issue : issues) {
-        if (matchesAnySettingPrefix(issue.where, settingPrefixes))
-            matchingIssues.append(issue);
-    }
-    return matchingIssues;
 }
 
 } // namespace das

@@ -3,11 +3,12 @@
 /// \file
 /// Holds the state of the plan that the wizard edits. main() creates one PlanSession and passes it
 /// to the window and its pages, which follow the session's signals.
-#include "base/pack/packinspection.h"
 #include "base/plan/clusterplan.h"
-#include "base/plan/issue.h"
-#include "base/plan/secrets.h"
 #include "base/support/result.h"
+#include "frame/session/inspectedfiles.h"
+#include "frame/session/planissues.h"
+#include "frame/session/sessionpasswords.h"
+#include "frame/session/visitedsteps.h"
 
 #include <QObject>
 #include <QSet>
@@ -25,7 +26,7 @@ class GeneratedPasswords;
 class RememberedPasswords;
 class SandboxRun;
 
-/// Owns the plan that is being edited, with its file, undo stack, passwords and validation issues.
+/// Owns the plan that is being edited, with its file and its undo stack.
 /// Pages read plan() and change it only through update().
 ///
 /// The session also owns the objects that work on the plan for all pages, such as the connection
@@ -39,6 +40,13 @@ public:
     PlanSession();
     ~PlanSession() override;
 
+    SessionPasswords &passwords() { return m_passwords; }
+    const SessionPasswords &passwords() const { return m_passwords; }
+    PlanIssues &issues() { return m_issues; }
+    const PlanIssues &issues() const { return m_issues; }
+    VisitedSteps &visitedSteps() { return m_visitedSteps; }
+    const VisitedSteps &visitedSteps() const { return m_visitedSteps; }
+    InspectedFiles &inspectedFiles() { return m_files; }
     GeneratedPasswords &generatedPasswords() const { return *m_generatedPasswords; }
     RememberedPasswords &rememberedPasswords() const { return *m_rememberedPasswords; }
     ClusterKeys &clusterKeys() const { return *m_clusterKeys; }
@@ -65,69 +73,21 @@ public:
     bool isTypingInCell() const { return m_isTypingInCell; }
 
     /// Returns the latest results of inspecting the product pack, installation folders and jars.
-    const PackInspectionResults &packs() const { return m_packInspectionResults; }
-    void setProductPackInspection(const std::optional<PackInspectionResult> &inspection);
-    /// Stores the results of inspecting the installation folders and the jars. The results for the
-    /// product pack and the keystore stay as they are.
-    void setFolderAndJarScanResults(PackInspectionResults results);
-    /// Stores the result of inspecting the plan's keystore.
-    void setKeystoreInspection(const std::optional<KeystoreInspectionResult> &inspection);
+    const PackInspectionResults &packs() const { return m_files.results(); }
 
-    /// Returns the validation issues, errors first. In a new plan, issues about fields that the
-    /// user has not filled in yet are left out; missingValueIssues() returns those.
-    const QList<Issue> &issues() const;
-    /// Returns all issues that the window shows, with errors first: the plan's validation issues,
-    /// the issues found during an import, and those from connection tests. Only errors from the
-    /// plan's validation block a deployment.
-    QList<Issue> allIssues() const;
-    /// Returns the issues that were found in the nodes' configuration files when the cluster was
-    /// imported. An issue is left out once the user has edited the setting that it concerns.
-    QList<Issue> importIssues() const;
-    /// Stores the issues that were found while importing a cluster. Only issues whose ID starts
-    /// with "import." are kept. Pass an empty list to clear them after a deployment.
-    void setImportIssues(const QList<Issue> &issues);
-    /// Stores the failures and warnings of the connection tests. This function emits no signal,
-    /// because the caller, ConnectionTests, emits its own changed() signal.
-    void setConnectionTestIssues(const QList<Issue> &issues) { m_connectionTestIssues = issues; }
-    /// Returns the issues about required fields of a new plan that are still empty. They are kept
-    /// apart from the other issues, so that a new plan does not start out full of errors.
-    const QList<Issue> &missingValueIssues() const;
-    /// Makes issues() report the required fields that are still empty. A new plan hides these
-    /// errors at first, because the user has not had a chance to fill in the fields.
-    void revealMissingValueIssues();
-    /// Returns the issues about the settings at or below the paths in `settingPrefixes`. The prefix
-    /// "cluster" matches "cluster" and "cluster/domain", but not "clusters".
-    QList<Issue> issuesForSettings(const QStringList &settingPrefixes) const;
     /// Suspends validation until resumeValidation() is called, so that the window appears sooner.
     void deferValidation() { m_isValidationDeferred = true; }
     /// Returns whether validation is suspended to speed up the program's start. During that time,
     /// callers should also postpone slow work, such as loading the product profiles.
     bool isValidationDeferred() const { return m_isValidationDeferred; }
-    /// Resumes validation after deferValidation(), and emits issuesChanged(). Does nothing if
+    /// Resumes validation after deferValidation(), and emits PlanIssues::changed(). Does nothing if
     /// validation is not deferred.
     void resumeValidation();
-    /// Regenerates the issue texts after the application's language has changed.
-    void translateIssues();
     /// Applies the automatic fix of `issue` as an undo step. Does nothing if the issue has no such
     /// fix.
     void applyFix(const Issue &issue);
     /// Returns the product profile, or nullptr if the product is unsupported or not chosen yet.
     const ProductProfile *profile() const;
-
-    const Secrets &secrets() const { return m_secrets; }
-    /// Replaces all passwords. The session keeps passwords in memory and never saves them.
-    void setSecrets(const Secrets &secrets);
-    /// Sets the password called `name`, or removes it if `value` is std::nullopt.
-    void setSecret(const QString &name, const std::optional<QString> &value);
-    /// Emits passwordEntered(). A field calls this when the user leaves it or presses Enter.
-    void finishPasswordEntry(const QString &name) { emit passwordEntered(name); }
-    /// Returns the names of the passwords that the user wants to change on the nodes. Nodes keep
-    /// all other passwords that they have, even if secrets() has another value.
-    const QStringList &newPasswordNames() const { return m_newPasswordNames; }
-    /// Adds `name` to newPasswordNames(), or removes it. Editing the password of a service removes
-    /// its name from that list too, because the edited value has not been tested.
-    void setPasswordIsNew(const QString &name, bool isNew);
-    void clearNewPasswordNames();
 
     /// Returns the path of the plan file, or an empty string if the plan was never saved.
     const QString &filePath() const { return m_filePath; }
@@ -173,74 +133,47 @@ public:
     /// if the file cannot be written.
     Result<> save(const QString &path);
 
-    /// Returns whether the user has seen this wizard step, also before the plan was last closed.
-    /// Always returns true for a plan that was imported, or was created or edited elsewhere.
-    bool isStepVisited(const QString &stepId) const;
-    void markStepVisited(const QString &stepId);
-
 signals:
     /// Emitted when any value of the plan changes, so that pages and diagrams can reload.
     void planChanged();
-    /// Emitted when the issues may have changed although the plan has not, for example after the
-    /// product pack has been inspected.
-    void issuesChanged();
     /// Emitted when another plan is opened or started. planChanged() is emitted afterwards.
     void planReplaced();
-    void secretsChanged();
-    /// Emitted when the user has finished typing the password `name`, so that it can be tested.
-    void passwordEntered(const QString &name);
-    void newPasswordNamesChanged();
     /// Emitted when the plan's file path or modified state changes, and after each save.
     void fileStateChanged();
     /// Emitted when the keystore, the secrets file or a missing product pack has arrived or
     /// changed.
     void awaitedFileChanged();
-    void visitedStepsChanged();
     void typingInCellFinished(bool isKept);
 
 private:
     friend class PlanCommand;
     void setPlan(const ClusterPlan &plan);
-    void rememberFilledInSettings();
     void fillInDiscoveredJars();
     bool shouldDomainFollowClusterName() const;
-    bool isMissingValueIssue(const Issue &issue) const;
-    void setPackInspectionResults(const PackInspectionResults &packs);
+    void followInspectedFiles(const PackInspectionResults &previous);
 
     ClusterPlan m_plan;
-    PackInspectionResults m_packInspectionResults;
-    Secrets m_secrets;
-    QStringList m_newPasswordNames;
     QUndoStack m_undoStack;
     QString m_filePath;
     QString m_currentPlanId;
     /// The content of the plan file when it was last read or written.
     QByteArray m_savedFileContent;
     bool m_isNew = true;
-    QStringList m_visitedStepIds;
-    bool m_areAllStepsVisited = false;
     bool m_shouldRecomputeDefaults = true;
     int m_undoMergeGroupId = 0;
     bool m_isTypingInCell = false;
     /// The index of the undo stack after typeInCell(), or -1 if that has not changed the plan.
     int m_undoIndexOfTypedCell = -1;
-    /// The paths of all text settings that have had a value at some time, such as "cluster/domain".
-    /// If the user clears one of these, its error is shown at once, even in a new plan.
-    QSet<QString> m_settingsEverFilledIn;
     /// The jar path settings that the user has cleared, such as "connections/main/driverJar". They
     /// are remembered so that the automatic search for jars does not fill them in again.
     QSet<QString> m_jarSettingsClearedByUser;
     QSet<QString> m_filledInDriverPaths; ///< The drivers that this search has entered in the plan.
-    bool m_shouldReportEmptyRequiredFields = false;
-    QList<Issue> m_connectionTestIssues;
-    QList<Issue> m_importIssues;
-    /// The plan as it was right after the cluster import, used to detect settings edited since
-    /// then.
-    ClusterPlan m_importedPlan;
-    mutable QList<Issue> m_issues;
-    mutable QList<Issue> m_missingValueIssues;
-    mutable bool m_isIssueCacheValid = false;
     bool m_isValidationDeferred = false;
+
+    SessionPasswords m_passwords;
+    InspectedFiles m_files;
+    VisitedSteps m_visitedSteps;
+    PlanIssues m_issues{*this};
 
     // These members use the ones above, so they are constructed last and destroyed first.
     std::unique_ptr<GeneratedPasswords> m_generatedPasswords;
@@ -250,12 +183,5 @@ private:
     std::unique_ptr<DeploymentState> m_deploymentState;
     std::unique_ptr<SandboxRun> m_sandbox;
 };
-
-/// Returns whether the setting path `settingPath`, such as "cluster/domain", equals one of
-/// `settingPrefixes` or is below one. In a prefix, "*" matches any one segment, as in
-/// "nodes/*/database". A prefix that begins with "!" excludes its settings.
-bool matchesAnySettingPrefix(const QString &settingPath, const QStringList &settingPrefixes);
-/// Returns those of `issues` whose setting matches one of `settingPrefixes`.
-QList<Issue> issuesOfSettings(const QList<Issue> &issues, const QStringList &settingPrefixes);
 
 } // namespace das

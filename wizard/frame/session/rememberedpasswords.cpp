@@ -18,7 +18,7 @@ RememberedPasswords::RememberedPasswords(PlanSession &session) : m_session(sessi
             [this] { m_entriesByPasswordName.clear(); });
     connect(&session, &PlanSession::planChanged, this,
             &RememberedPasswords::syncKeyringEntriesWithPlan);
-    connect(&session, &PlanSession::secretsChanged, this, &RememberedPasswords::changed);
+    connect(&session.passwords(), &SessionPasswords::changed, this, &RememberedPasswords::changed);
 }
 
 void RememberedPasswords::setKeyring(Keyring &keyring)
@@ -71,7 +71,7 @@ void RememberedPasswords::updateKeyringAfterEdit(const QString &name)
 
 std::optional<QString> RememberedPasswords::passwordInSession(const QString &name) const
 {
-    const Secrets &secrets = m_session.secrets();
+    const Secrets &secrets = m_session.passwords().all();
     return secrets.contains(name) ? std::optional(secrets.value(name)) : std::nullopt;
 }
 
@@ -89,7 +89,7 @@ void RememberedPasswords::syncKeyringEntriesWithPlan()
         // The user name or server has changed. A password that matches the old keyring entry
         // belongs to the previous user or server, so clear that password in the wizard.
         if (previousEntry.storedPassword && previousEntry.storedPassword == passwordInSession(name))
-            m_session.setSecret(name, std::nullopt);
+            m_session.passwords().set(name, std::nullopt);
         m_entriesByPasswordName.insert(name, {key});
         m_lookupTimer.start();
         emit changed();
@@ -115,7 +115,7 @@ void RememberedPasswords::applyStoredPassword(const QString &name, const QString
 {
     m_entriesByPasswordName[name].storedPassword = password;
     if (!passwordInSession(name)) // A password that the user entered takes precedence.
-        m_session.setSecret(name, password);
+        m_session.passwords().set(name, password);
 }
 
 Keyring::ReplyCallback

@@ -41,9 +41,9 @@ void SandboxRun::openPlan()
         stop();
         return setState(State::Failed, opened.error().text());
     }
-    Secrets secrets = m_session.secrets(); // The user may have added a keystore.
+    Secrets secrets = m_session.passwords().all(); // The user may have added a keystore.
     secrets.insert(m_secrets);
-    m_session.setSecrets(secrets);
+    m_session.passwords().setAll(secrets);
     setState(State::Open);
 }
 

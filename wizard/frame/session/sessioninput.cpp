@@ -7,11 +7,11 @@ namespace das {
 
 DeploymentInput deploymentInputFromSession(const PlanSession &session)
 {
-    DeploymentInput deploymentInput{session.planWithDownloadedJars(), session.secrets(),
+    DeploymentInput deploymentInput{session.planWithDownloadedJars(), session.passwords().all(),
                                     session.resolvePath(session.plan().source), session.profile(),
                                     session.filePath()};
     deploymentInput.unsavedPlanId = session.currentPlanId();
-    deploymentInput.newPasswordNames = session.newPasswordNames();
+    deploymentInput.newPasswordNames = session.passwords().newNames();
     resolvePlanPaths(deploymentInput.plan, session.filePath());
     return deploymentInput;
 }

@@ -117,9 +117,9 @@ StepStatus statusWithServices(const StepStatus &pageStatus, const QList<ServiceS
 TopologyState drawingStateOfSession(const PlanSession &session)
 {
     const ClusterPlan &plan = session.plan();
-    TopologyState state =
-        applyProbeReports(topologyState(plan, session.issues() + session.importIssues()), plan,
-                          session.connectionTests().reports());
+    TopologyState state = applyProbeReports(
+        topologyState(plan, session.issues().ofRules() + session.issues().ofImport()), plan,
+        session.connectionTests().reports());
     const QList<ServiceStatus> services = serviceStatuses(session);
     for (const ServiceStatus &service : services) {
         DiagramElementState &card = state.elements[service.cardId];

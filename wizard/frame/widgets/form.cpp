@@ -164,7 +164,7 @@ void Form::scrollTo(QWidget *widget)
 
 QList<Issue> Form::issues() const
 {
-    QList<Issue> issues = m_session.issues();
+    QList<Issue> issues = m_session.issues().ofRules();
     if (m_isIssueExcluded)
         issues.removeIf(m_isIssueExcluded);
     for (Issue &issue : issues)

@@ -85,7 +85,7 @@ PasswordField::PasswordField(PlanSession &session, const QString &passwordName,
     connect(this, &QLineEdit::editingFinished, this, [this] {
         m_session.rememberedPasswords().updateKeyringAfterEdit(m_passwordName);
         m_session.generatedPasswords().save();
-        m_session.finishPasswordEntry(m_passwordName);
+        m_session.passwords().finishEntry(m_passwordName);
     });
     connect(&session.generatedPasswords(), &GeneratedPasswords::changed, this,
             &PasswordField::load);
@@ -126,7 +126,7 @@ void PasswordField::addGeneratePasswordAction()
 void PasswordField::load()
 {
     const QSignalBlocker blocker(this);
-    const QString password = m_session.secrets().value(m_passwordName);
+    const QString password = m_session.passwords().all().value(m_passwordName);
     if (text() != password)
         setText(password);
     setReadOnly(m_session.generatedPasswords().isProtected(m_passwordName));

@@ -63,7 +63,7 @@ PlanIssueList::PlanIssueList(PlanSession &session, QStringList settingPathPrefix
         showIssues();
     });
     connect(&session, &PlanSession::planChanged, this, &PlanIssueList::showIssues);
-    connect(&session, &PlanSession::issuesChanged, this, &PlanIssueList::showIssues);
+    connect(&session.issues(), &PlanIssues::changed, this, &PlanIssueList::showIssues);
     connect(&session, &PlanSession::typingInCellFinished, this,
             &PlanIssueList::showIssuesAfterClick);
     showIssues();
@@ -81,7 +81,7 @@ void PlanIssueList::showIssuesAfterClick()
 
 void PlanIssueList::showIssues()
 {
-    QList<Issue> issues = m_session.issuesForSettings(m_settingPathPrefixes);
+    QList<Issue> issues = m_session.issues().ofSettings(m_settingPathPrefixes);
     if (m_session.isTypingInCell()) // A half-typed value is not a mistake yet.
         issues.removeIf(
             [this](const Issue &issue) { return !m_announcedMessages.contains(issue.message); });

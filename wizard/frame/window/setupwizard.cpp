@@ -343,12 +343,13 @@ void SetupWizard::arrangeWidgets()
 void SetupWizard::connectSession()
 {
     connect(&m_session, &PlanSession::planChanged, this, &SetupWizard::refresh);
-    connect(&m_session, &PlanSession::issuesChanged, this, &SetupWizard::refresh);
+    connect(&m_session.issues(), &PlanIssues::changed, this, &SetupWizard::refresh);
     connect(&m_session.connectionTests(), &ConnectionTests::changed, this, &SetupWizard::refresh);
     connect(&m_session.deploymentState(), &DeploymentState::changed, this, &SetupWizard::refresh);
-    connect(&m_session, &PlanSession::secretsChanged, this, &SetupWizard::refreshFooter);
+    connect(&m_session.passwords(), &SessionPasswords::changed, this, &SetupWizard::refreshFooter);
     connect(&m_session.undoStack(), &QUndoStack::canUndoChanged, this, &SetupWizard::refreshFooter);
-    connect(&m_session, &PlanSession::visitedStepsChanged, this, &SetupWizard::refreshSidePanel);
+    connect(&m_session.visitedSteps(), &VisitedSteps::changed, this,
+            &SetupWizard::refreshSidePanel);
     connect(m_planFiles, &PlanFiles::saveAttempted, this, &SetupWizard::refreshTitle);
     connect(&m_session, &PlanSession::fileStateChanged, this, &SetupWizard::refreshTitle);
     connect(&m_session, &PlanSession::planChanged, this, &SetupWizard::refreshTitle);
@@ -361,7 +362,7 @@ void SetupWizard::onPageEntered(int id)
     if (m_pages->entries()[id].section != StepSection::Plan)
         // The user has moved past the pages for entering the plan. From now on, show an error for
         // each required field that is still empty.
-        m_session.revealMissingValueIssues();
+        m_session.issues().revealMissingValues();
     refresh();
     updateTabOrder();
     if (HelpPanel::ifOpenIn(*this) != nullptr)
@@ -466,7 +467,7 @@ void SetupWizard::next()
         return;
     const int nextId = m_pages->nextPageId(m_pages->currentId());
     for (int id = m_pages->currentId(); id < nextId; ++id)
-        m_session.markStepVisited(stepIds()[id]);
+        m_session.visitedSteps().add(stepIds()[id]);
     goToStep(stepIds().value(nextId));
 }
 
@@ -474,7 +475,7 @@ void SetupWizard::focusFirstIssue()
 {
     PlanPage *page = currentPage();
     if (!page->missingValueIssues().isEmpty())
-        m_session.revealMissingValueIssues();
+        m_session.issues().revealMissingValues();
     // Errors are listed first, so an error gets the focus before a warning.
     const QList<Issue> issues = m_pages->issuesForStep(m_pages->currentId());
     if (!issues.isEmpty())

@@ -117,10 +117,11 @@ Step WizardPages::stepForPage(int id, bool isDeployed)
     // Review shows the problems of all steps, also of those that the user has jumped over.
     const State stateIfVisited = combineStatusWithIssues(pageStatus, true, issues).state;
     const bool isShownByReview =
-        m_session.isStepVisited(u"review"_s) &&
+        m_session.visitedSteps().contains(u"review"_s) &&
         (stateIfVisited == State::Warning || stateIfVisited == State::Error);
     step.status = combineStatusWithIssues(
-        pageStatus, isDeployed || isShownByReview || m_session.isStepVisited(entry.id), issues);
+        pageStatus, isDeployed || isShownByReview || m_session.visitedSteps().contains(entry.id),
+        issues);
     if (step.status.state == State::Passed && countIssues(page->missingValueIssues()).errors > 0)
         step.status = {.summary = tr("Incomplete"), .state = State::NotChecked};
     step.isReachable = isPageReachable(id);
@@ -136,7 +137,7 @@ Step WizardPages::stepForPage(int id, bool isDeployed)
 QList<Issue> WizardPages::issuesForStep(int id)
 {
     const PlanPage *page = ensurePage(id);
-    const QList<Issue> planIssues = m_session.issuesForSettings(page->settingPathPrefixes());
+    const QList<Issue> planIssues = m_session.issues().ofSettings(page->settingPathPrefixes());
     return countIssues(planIssues).errors > 0 ? planIssues : page->pageIssues();
 }
 
@@ -182,7 +183,7 @@ int WizardPages::nextPageId(int id)
 int WizardPages::firstUnfinishedPageId()
 {
     const auto isVisited = [this](const PageEntry &entry) {
-        return m_session.isStepVisited(entry.id);
+        return m_session.visitedSteps().contains(entry.id);
     };
     int id = 0;
     for (; m_pageEntries[id].section == StepSection::Plan; ++id) {

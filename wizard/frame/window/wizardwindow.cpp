@@ -56,7 +56,7 @@ void WizardWindow::setLanguage(const QString &code)
         return;
     QSettings().setValue(kLanguageSettingsKey, code);
     applySavedLanguage();
-    m_session.translateIssues();
+    m_session.issues().translate();
     const QString step = m_wizard->currentStepId();
     const QByteArray geometry = m_wizard->saveGeometry();
     std::unique_ptr<SetupWizard> oldWizard = std::exchange(m_wizard, createWizard());

@@ -96,12 +96,12 @@ CheckRow rowForAdministrator(const ClusterPlan &plan, const PlanSession &session
             : Text::tr("The plan does not set the password. In a new product pack, the "
                        "user and the password are both admin."));
     const QString name = u"copyAdminPasswordButton"_s;
-    if (session.secrets().contains(kAdminPasswordName))
-        row.actions = {{Text::tr("Copy password"), name, [&session, &list, name] {
-                            copyPasswordToClipboard(session.secrets().value(kAdminPasswordName));
-                            showFeedback(Text::tr("Copied"),
-                                         *list.findChild<QAbstractButton *>(name));
-                        }}};
+    if (session.passwords().all().contains(kAdminPasswordName))
+        row.actions = {
+            {Text::tr("Copy password"), name, [&session, &list, name] {
+                 copyPasswordToClipboard(session.passwords().all().value(kAdminPasswordName));
+                 showFeedback(Text::tr("Copied"), *list.findChild<QAbstractButton *>(name));
+             }}};
     return row;
 }
 

@@ -54,7 +54,7 @@ LiveCluster::LiveCluster(PlanSession &session, HostAccess &access, const PlanPag
     connect(&session.deploymentState(), &DeploymentState::nodesChanged, this,
             &LiveCluster::forgetObservation);
     connect(&session, &PlanSession::planChanged, this, &LiveCluster::handlePlanChange);
-    connect(&session, &PlanSession::secretsChanged, this, &LiveCluster::restartPolling);
+    connect(&session.passwords(), &SessionPasswords::changed, this, &LiveCluster::restartPolling);
 }
 
 bool LiveCluster::canConnect() const

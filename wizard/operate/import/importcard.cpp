@@ -68,7 +68,7 @@ void ImportCard::showImportedCluster(const ImportedCluster &cluster, bool isOver
     PlanSession &session = m_window.session();
     if (isOverSsh) // The window then lists the edits since the import, even without a connection.
         session.deploymentState().setStoredPlans({planToStore(cluster.plan)});
-    session.setImportIssues(cluster.issues);
+    session.issues().setOfImport(cluster.issues);
     m_window.goToStep(isOverSsh ? kClusterStep.id : "product"_L1);
     if (m_panel == nullptr) {
         auto *page = qobject_cast<ProductPage *>(m_window.page(u"product"_s));

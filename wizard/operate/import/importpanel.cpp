@@ -67,7 +67,7 @@ void ImportPanel::fixIssue(const Issue &issue)
     const auto isSameIssue = [&issue](const Issue &other) {
         return other.id == issue.id && other.where == issue.where;
     };
-    const QList<Issue> issues = m_session.issues();
+    const QList<Issue> issues = m_session.issues().ofRules();
     if (const auto currentIssue = std::ranges::find_if(issues, isSameIssue);
         currentIssue != issues.end())
         m_session.applyFix(*currentIssue);

@@ -49,8 +49,8 @@ bool HostAccess::canConnect() const
     const QList<NodePlan> &nodes = m_session.plan().nodes;
     return !nodes.isEmpty() && std::ranges::all_of(nodes, isComplete) &&
            m_session.profile() != nullptr &&
-           std::ranges::none_of(m_session.issuesForSettings({u"nodes/*/id"_s, u"nodes/*/ip"_s,
-                                                             u"nodes/*/home"_s, u"ssh"_s}),
+           std::ranges::none_of(m_session.issues().ofSettings({u"nodes/*/id"_s, u"nodes/*/ip"_s,
+                                                               u"nodes/*/home"_s, u"ssh"_s}),
                                 isError);
 }
 

@@ -31,7 +31,7 @@ bool haveSameHostSettings(const ClusterPlan &first, const ClusterPlan &second)
 QList<PlannedSignIn> databaseSignInsOfSession(const PlanSession &session)
 {
     return plannedSignIns(ServiceId::Databases,
-                          {session.plan(), session.profile(), session.secrets()});
+                          {session.plan(), session.profile(), session.passwords().all()});
 }
 
 } // namespace
@@ -47,7 +47,7 @@ NodeCheck::NodeCheck(PlanSession &session, HostAccess &access)
         m_outdatedHosts.clear();
     });
     connect(&session, &PlanSession::planChanged, this, &NodeCheck::discardOutdatedResults);
-    connect(&session, &PlanSession::newPasswordNamesChanged, this, &NodeCheck::invalidate);
+    connect(&session.passwords(), &SessionPasswords::newNamesChanged, this, &NodeCheck::invalidate);
     connect(&session.deploymentState(), &DeploymentState::nodesChanged, this,
             &NodeCheck::discardAllResults);
 }

@@ -51,7 +51,7 @@ Result<QString> generateAdminPassword(ClusterTask &task)
     const QString password = generatePassword();
     const auto saved = task.ask<std::optional<Result<>>>(
         [&session = task.owner().session(), password](const auto &answer) {
-            session.setSecret(kAdminPasswordName, password);
+            session.passwords().set(kAdminPasswordName, password);
             session.generatedPasswords().saveAsync(answer);
         });
     return saved.value_or(fail(Text::tr("Nothing was changed"))).transform([&password] {

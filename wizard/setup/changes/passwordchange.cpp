@@ -99,9 +99,9 @@ void PasswordChange::accept()
     if (!m_testButton->isEnabled())
         return;
     const QString name = passwordName();
-    if (const Secrets &secrets = m_session.secrets(); !m_displaced)
+    if (const Secrets &secrets = m_session.passwords().all(); !m_displaced)
         m_displaced = {name, secrets.contains(name) ? std::optional(secrets[name]) : std::nullopt};
-    m_session.setSecret(name, m_passwordField->text());
+    m_session.passwords().set(name, m_passwordField->text());
     ConnectionTests &tests = m_session.connectionTests();
     if (const QStringList missing = tests.missingPasswordNames(testedService()); !missing.isEmpty())
         return showTestStatus(tr("Enter the %1 password too. The test needs it.")
@@ -126,7 +126,7 @@ void PasswordChange::cancelTest()
 {
     m_isTesting = false;
     if (const std::optional<DisplacedPassword> displaced = std::exchange(m_displaced, {}))
-        m_session.setSecret(displaced->name, displaced->password);
+        m_session.passwords().set(displaced->name, displaced->password);
     m_testButton->setEnabled(!m_passwordField->text().isEmpty());
     m_testStatusLabel->setText(
         tr("Change the password on its server first. DAS Setup signs in with it, "
@@ -149,7 +149,7 @@ void PasswordChange::showTestResult()
             tr("This computer could not sign in, so the nodes keep their password."));
     m_displaced.reset();
     m_session.rememberedPasswords().updateKeyringAfterEdit(passwordName());
-    m_session.setPasswordIsNew(passwordName(), true);
+    m_session.passwords().setIsNew(passwordName(), true);
     closeAndReturnFocus();
 }
 

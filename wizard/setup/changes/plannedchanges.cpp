@@ -55,8 +55,9 @@ BundleReview withoutBundleDetails(const OfflineReview &folders)
 PlannedChanges::PlannedChanges(PlanSession &session) : m_session(session)
 {
     connect(&session, &PlanSession::planChanged, this, &PlannedChanges::invalidate);
-    connect(&session, &PlanSession::secretsChanged, this, &PlannedChanges::invalidate);
-    connect(&session, &PlanSession::newPasswordNamesChanged, this, &PlannedChanges::invalidate);
+    connect(&session.passwords(), &SessionPasswords::changed, this, &PlannedChanges::invalidate);
+    connect(&session.passwords(), &SessionPasswords::newNamesChanged, this,
+            &PlannedChanges::invalidate);
     connect(&session, &PlanSession::awaitedFileChanged, this, &PlannedChanges::invalidate);
     connect(&session, &PlanSession::fileStateChanged, this, [this] {
         if (m_planFile != m_session.filePath())

@@ -55,7 +55,7 @@ void DatabaseCreation::start()
 {
     if (isRunning())
         return;
-    ProbeInput input{m_session.plan(), m_session.profile(), m_session.secrets()};
+    ProbeInput input{m_session.plan(), m_session.profile(), m_session.passwords().all()};
     input.plan.source = m_session.resolvePath(input.plan.source);
     resolvePlanPaths(input.plan, m_session.filePath());
     setProgressText(tr("Creating the databases..."));

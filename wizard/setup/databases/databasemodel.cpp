@@ -77,7 +77,7 @@ DatabaseModel::DatabaseModel(PlanSession &session, QObject *parent)
       m_session(session)
 {
     connect(&session, &PlanSession::planChanged, this, &DatabaseModel::reload);
-    connect(&session, &PlanSession::secretsChanged, this, &DatabaseModel::reload);
+    connect(&session.passwords(), &SessionPasswords::changed, this, &DatabaseModel::reload);
     connect(&session.connectionTests(), &ConnectionTests::changed, this, &DatabaseModel::reload);
     connect(&session, &PlanSession::typingInCellFinished, this,
             &DatabaseModel::finishPasswordEntry);
@@ -201,7 +201,7 @@ DatabaseRow DatabaseModel::rowForSharedDatabase(const SharedDatabase &sharedData
     }
     row.name = row.isSchema ? QString() : name;
     row.user = row.isSchema ? name : effectiveDatabaseUser(plan, database);
-    row.password = m_session.secrets().contains(databasePasswordName(sharedDatabase.key))
+    row.password = m_session.passwords().all().contains(databasePasswordName(sharedDatabase.key))
                        ? QString(8, u'●')
                        : tr("same as above");
     // Look up whether the connection test found this database. If a database has a custom JDBC URL,
@@ -290,8 +290,8 @@ void DatabaseModel::setPassword(const DatabaseRow &row, const QString &password)
 {
     const QString name = databasePasswordName(row.databaseJsonKey);
     if (std::exchange(m_typedPasswordName, name) != name)
-        m_passwordBeforeTyping = m_session.secrets().value(name);
-    m_session.setSecret(name, passwordUnlessEmpty(password));
+        m_passwordBeforeTyping = m_session.passwords().all().value(name);
+    m_session.passwords().set(name, passwordUnlessEmpty(password));
 }
 
 /// Has the typed password tested, now that it is complete, or restores the previous one.
@@ -302,9 +302,9 @@ void DatabaseModel::finishPasswordEntry(bool isKept)
     if (name.isEmpty())
         return;
     if (isKept)
-        m_session.finishPasswordEntry(name);
+        m_session.passwords().finishEntry(name);
     else
-        m_session.setSecret(name, passwordUnlessEmpty(previous));
+        m_session.passwords().set(name, passwordUnlessEmpty(previous));
 }
 
 } // namespace das

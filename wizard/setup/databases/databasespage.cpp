@@ -110,7 +110,7 @@ DatabasesPage::DatabasesPage(PlanSession &session)
             std::exchange(m_createsAfterTest, false) && isVisible() && !isTypingPassword())
             m_createDatabasesButton->click();
     });
-    connect(&session, &PlanSession::secretsChanged, this, [this] {
+    connect(&session.passwords(), &SessionPasswords::changed, this, [this] {
         if (isVisible())
             loadDatabaseTableHeader(plan());
     });
@@ -314,7 +314,7 @@ void DatabasesPage::loadConnectionTabs(const ClusterPlan &plan)
     for (int i = 0; i < count; ++i) {
         const DatabaseConnection &connection = plan.connections[i];
         const QList<Issue> issues =
-            session().issuesForSettings({u"connections/"_s + connection.name});
+            session().issues().ofSettings({u"connections/"_s + connection.name});
         m_connectionTabs->setTabText(i, connectionTitle(connection).replace(u'&', u"&&"_s));
         m_connectionTabs->setTabIcon(i,
                                      icon(connectionTabIcon(allServerTests, issues, connection)));

@@ -115,7 +115,7 @@ void DeployPage::connectWidgets()
     });
     connect(m_review, &ReviewArea::changed, this, &DeployPage::refresh);
     connect(m_review, &ReviewArea::testRequested, this, &DeployPage::testConnections);
-    connect(&session(), &PlanSession::passwordEntered, this, [this] {
+    connect(&session().passwords(), &SessionPasswords::entered, this, [this] {
         if (isVisible() && phase() == DeployPhase::Ready)
             m_target->handleEnteredPassword();
     });
@@ -134,7 +134,7 @@ void DeployPage::connectSession()
             session().connectionTests().startMissing();
     };
     connect(&session(), &PlanSession::planChanged, this, renewTests, Qt::QueuedConnection);
-    connect(&session(), &PlanSession::secretsChanged, this, &DeployPage::returnToReview);
+    connect(&session().passwords(), &SessionPasswords::changed, this, &DeployPage::returnToReview);
     connect(&session(), &PlanSession::planReplaced, this, [this] {
         m_hasUserChosenDeployMethod = false;
         // No host is contacted before the new plan has chosen its method.
@@ -606,10 +606,10 @@ void DeployPage::recordSuccess()
     if (m_resultView->result().isInstalled) {
         // Importing the cluster may have reported issues in the nodes' configuration files. The
         // deployment has just replaced those files, so clear the issues.
-        session().setImportIssues({});
+        session().issues().setOfImport({});
         // The nodes have the new passwords now. A later deployment must not write them again,
         // because a colleague may change them in the meantime.
-        session().clearNewPasswordNames();
+        session().passwords().clearNewNames();
     }
     // Saving records in the plan file that the password exists. If it fails, the nodes still refuse
     // another one.

@@ -88,7 +88,7 @@ DeployTarget::DeployTarget(DeployPage &page, PlanSession &session,
 
 const Issue *DeployTarget::blockingError() const
 {
-    const QList<Issue> &issues = m_session.issues();
+    const QList<Issue> &issues = m_session.issues().ofRules();
     const auto error = std::ranges::find_if(
         issues, [this](const Issue &issue) { return issue.blocks(m_methodDescription.use); });
     return error == issues.end() ? nullptr : &*error;
@@ -138,7 +138,7 @@ QString DeployTarget::subtitle(bool /*describesChange*/) const
 QStringList DeployTarget::missingPasswords() const
 {
     return changes().state() == PlannedChanges::State::NotPossible
-               ? missingRequiredPasswordNames(plan(), m_session.secrets())
+               ? missingRequiredPasswordNames(plan(), m_session.passwords().all())
                : namesOf(changes().review().passwords, Password::State::Missing);
 }
 

@@ -143,7 +143,7 @@ FolderRow LocalDeployTarget::rowForNode(const NodePlan &node, const QString &pac
         return row(FolderState::NotChosen, tr("Only a copy; create bundles"));
     if (const QString reason = folderRefusalReason(node, folder, packRefusal); !reason.isEmpty())
         return row(FolderState::Refused, reason);
-    const Issue issue = session().issuesForSettings({folderKeyOf(plan(), node.id)}).value(0);
+    const Issue issue = session().issues().ofSettings({folderKeyOf(plan(), node.id)}).value(0);
     const QString issueText =
         issue.message.isEmpty() ? QString() : withFullStop(issue.message) + u' ' + issue.detail;
     if (!issueText.isEmpty() && issue.severity == Severity::Error)
@@ -254,7 +254,7 @@ QList<CheckRow> LocalDeployTarget::rowsForRefusedFolders()
             continue;
         // An issue of the plan can say the same. It is an error here, even if bundles are possible.
         const QString folderKey = folderKeyOf(plan(), row.node);
-        const QList<Issue> issues = session().issuesForSettings({folderKey.section(u'/', 0, 1)});
+        const QList<Issue> issues = session().issues().ofSettings({folderKey.section(u'/', 0, 1)});
         const auto issue = std::ranges::find_if(issues, [&folderKey](const Issue &candidate) {
             return candidate.where == folderKey || candidate.has(IssueFlag::OtherProduct);
         });

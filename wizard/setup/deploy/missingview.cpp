@@ -78,7 +78,7 @@ QString passwordPurpose(const ClusterPlan &plan, const QString &name)
 /// Returns the jars that the plan names, but that are no readable jars on this computer.
 QStringList foreignJarPaths(const PlanSession &session)
 {
-    if (std::ranges::none_of(session.issues(), [](const Issue &issue) {
+    if (std::ranges::none_of(session.issues().ofRules(), [](const Issue &issue) {
             return issue.has(IssueFlag::UnreadableJar);
         }))
         return {};
@@ -144,7 +144,7 @@ void MissingView::refresh(const DeployTarget &target)
     if (!target.comparison().isRunning) {
         const QStringList needed = target.missingPasswords();
         m_passwordNames.removeIf([&](const QString &name) {
-            return !needed.contains(name) && !m_session.secrets().contains(name);
+            return !needed.contains(name) && !m_session.passwords().all().contains(name);
         });
         m_passwordNames += needed;
         m_passwordNames.removeDuplicates();
@@ -274,7 +274,7 @@ CheckRow MissingView::passwordRow(const QString &name, const Readiness &readines
                  .title = field->accessibleName(),
                  .detail = passwordPurpose(plan, name),
                  .field = field};
-    if (!m_session.secrets().contains(name))
+    if (!m_session.passwords().all().contains(name))
         return row;
     row.state = State::Hint;
     row.detail = generatedPasswordNames(plan).contains(name)
@@ -301,7 +301,7 @@ CheckRow MissingView::keyRow()
 {
     CheckRow row{kKeyRowId, State::Passed, tr("The cluster's key and passwords")};
     const auto isAwaited = [this](const QString &name) {
-        return isSentByColleague(name) && !m_session.secrets().contains(name);
+        return isSentByColleague(name) && !m_session.passwords().all().contains(name);
     };
     const QString keystore = m_session.resolvePath(m_session.plan().security.keystore);
     const bool lacksKeystore = m_needsKeystore && !QFileInfo::exists(keystore);

@@ -137,7 +137,7 @@ void ReadinessPanel::refresh(DeployTarget &target, bool showsRemarks)
     m_needs = serviceRows;
     const QList<CheckRow> targetRows = rowsOfTarget(target);
     QList<CheckRow> rows =
-        rowsForIssues(m_session.issues() + m_session.importIssues()) + serviceRows;
+        rowsForIssues(m_session.issues().ofRules() + m_session.issues().ofImport()) + serviceRows;
     if (const Review *comparison = target.comparison().review) {
         const QList<CheckRow> passwordRows = rowsForPasswordsOfNodes(readiness, *comparison);
         m_needs += passwordRows;
@@ -146,7 +146,7 @@ void ReadinessPanel::refresh(DeployTarget &target, bool showsRemarks)
     const QList<CheckRow> portRows = rowsForFailedChecks(m_page, m_tests.reports(ServiceId::Hosts));
     rows += targetRows + portRows;
     QList<CheckRow> testRows = serviceRows + portRows;
-    QList<CheckRow> blockingRows = rowsForIssues(m_session.issues());
+    QList<CheckRow> blockingRows = rowsForIssues(m_session.issues().ofRules());
     if (target.reasonNotReady().isEmpty())
         testRows += targetRows;
     else
@@ -251,7 +251,7 @@ QList<CheckRow> ReadinessPanel::rowsForPasswordsOfNodes(const Readiness &readine
             row.state = State::Warning;
             row.detail = tr("The server accepts yours, so it may refuse theirs.");
             row.actions = {{tr("Give the nodes this password"), u"deployPasswordButton"_s,
-                            [this, name] { m_session.setPasswordIsNew(name, true); }}};
+                            [this, name] { m_session.passwords().setIsNew(name, true); }}};
         }
         rows.append(row);
     }
@@ -262,7 +262,7 @@ QList<CheckRow> ReadinessPanel::rowsForPasswordsOfNodes(const Readiness &readine
     const bool haveNodesPasswords = comparison.isFilesOnly
                                         ? std::ranges::any_of(comparison.passwords, isKept)
                                         : hasDeployedNodes(comparison);
-    if (haveNodesPasswords || !m_session.newPasswordNames().isEmpty())
+    if (haveNodesPasswords || !m_session.passwords().newNames().isEmpty())
         rows.append(rowForPasswordChange());
     return rows;
 }
@@ -271,14 +271,14 @@ CheckRow ReadinessPanel::rowForPasswordChange()
 {
     const QString id = u"passwordsOfNodes"_s;
     const QString buttonName = u"changePasswordButton"_s;
-    if (const QStringList &names = m_session.newPasswordNames(); !names.isEmpty())
+    if (const QStringList &names = m_session.passwords().newNames(); !names.isEmpty())
         return {id,
                 State::Hint,
                 tr("The nodes get the new %1 password")
                     .arg(serviceTitlesForPasswords(m_session.plan(), names)),
                 {},
                 {{tr("Keep old &password"), buttonName,
-                  [this] { m_session.clearNewPasswordNames(); }}}};
+                  [this] { m_session.passwords().clearNewNames(); }}}};
     const auto openPopover = [this] {
         if (m_passwordChangePopover == nullptr)
             m_passwordChangePopover = new PasswordChange(m_session, &m_page);
@@ -406,7 +406,7 @@ void ReadinessPanel::showDeviations()
     QList<Deviation> deviations = findDeviations(m_session.plan());
     deviations.removeIf([this](const Deviation &deviation) {
         return std::ranges::any_of(
-            m_session.issuesForSettings({deviation.where}), [](const Issue &issue) {
+            m_session.issues().ofSettings({deviation.where}), [](const Issue &issue) {
                 return issue.has(IssueFlag::UnequalFolders) && issue.severity == Severity::Error;
             });
     });
@@ -425,7 +425,7 @@ QString ReadinessPanel::headingForErrors(const QList<CheckRow> &testRows) const
     };
     if (hasAllErrors(testRows))
         return tr("%n tests failed", nullptr, count);
-    return hasAllErrors(rowsForIssues(m_session.issues() + m_session.importIssues()))
+    return hasAllErrors(rowsForIssues(m_session.issues().ofRules() + m_session.issues().ofImport()))
                ? tr("The plan has %n errors", nullptr, count)
                : errorAndWarningCountText({.errors = count});
 }

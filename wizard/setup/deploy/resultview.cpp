@@ -112,11 +112,12 @@ QList<CheckRow> ResultView::rowsForWhatToKeep()
 {
     const ClusterPlan &plan = m_session.plan();
     const auto copyPassword = [this] {
-        copyPasswordToClipboard(m_session.secrets().value(kAdminPasswordName));
+        copyPasswordToClipboard(m_session.passwords().all().value(kAdminPasswordName));
         showFeedback(tr("Copied"), *m_keep->findChild<QAbstractButton *>());
     };
     QList<CheckRow> rows;
-    if (plan.security.hasCustomAdminPassword && m_session.secrets().contains(kAdminPasswordName))
+    if (plan.security.hasCustomAdminPassword &&
+        m_session.passwords().all().contains(kAdminPasswordName))
         rows.append(
             {.id = u"password"_s,
              .title = tr("Administrator password"),

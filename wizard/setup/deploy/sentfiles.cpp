@@ -93,7 +93,7 @@ void adoptSentPasswords(PlanSession &session, const Secrets &sent)
 {
     GeneratedPasswords &passwords = session.generatedPasswords();
     // Two passwords for the keystore mean that those of the session belong to another cluster.
-    const QString keystorePassword = session.secrets().value(kKeystorePasswordName);
+    const QString keystorePassword = session.passwords().all().value(kKeystorePasswordName);
     const bool hasForeignPasswords =
         !keystorePassword.isEmpty() &&
         sent.value(kKeystorePasswordName, keystorePassword) != keystorePassword;
@@ -148,8 +148,8 @@ Result<> adoptSentFiles(PlanSession &session, const QStringList &paths)
     const Result<SentFiles> sent = readSentFiles(session, paths);
     if (!sent)
         return std::unexpected(sent.error());
-    const QString password = sent->passwords.value(kKeystorePasswordName,
-                                                   session.secrets().value(kKeystorePasswordName));
+    const QString password = sent->passwords.value(
+        kKeystorePasswordName, session.passwords().all().value(kKeystorePasswordName));
     if (!mayOpenKeystore(sent->keystore, password))
         return fail(
             Text::tr("Choose another keystore, because the cluster's password does not open %1")

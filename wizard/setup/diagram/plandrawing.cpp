@@ -64,7 +64,7 @@ QString PlanDrawing::fieldOfSelectedCard() const
 {
     const ClusterPlan &plan = m_session.plan();
     const DiagramBox card = m_view->selectedCard();
-    QList<Issue> issues = m_session.issues() + m_session.importIssues();
+    QList<Issue> issues = m_session.issues().ofRules() + m_session.issues().ofImport();
     std::ranges::stable_sort(issues, std::greater(), &Issue::severity);
     QStringList fields;
     for (const Issue &issue : std::as_const(issues)) {

@@ -129,7 +129,7 @@ bool EventStorePage::needsHostNames() const
             (report.check == CheckId::Server && names.contains(report.target.section(u':', 0, 0)));
         return concernsName && isProblemReport(report);
     };
-    return !session().issuesForSettings({u"hosts"_s}).isEmpty() ||
+    return !session().issues().ofSettings({u"hosts"_s}).isEmpty() ||
            std::ranges::any_of(session().connectionTests().reports(kHadoopServices),
                                suggestsAnAddress);
 }

@@ -66,7 +66,7 @@ NodeTableModel::NodeTableModel(PlanSession &session, QObject *parent)
       m_session(session)
 {
     connect(&session, &PlanSession::planChanged, this, &NodeTableModel::syncWithSession);
-    connect(&session, &PlanSession::issuesChanged, this, &NodeTableModel::syncWithSession);
+    connect(&session.issues(), &PlanIssues::changed, this, &NodeTableModel::syncWithSession);
     syncWithSession();
 }
 
@@ -305,7 +305,7 @@ void NodeTableModel::reloadCellIssues()
     const bool hadIssues = !m_worstIssueByCell.isEmpty();
     m_worstIssueByCell.clear();
     // Issues are sorted with errors first, so the first issue of a cell is its most severe one.
-    for (const Issue &issue : m_session.issuesForSettings({u"nodes"_s})) {
+    for (const Issue &issue : m_session.issues().ofSettings({u"nodes"_s})) {
         const QModelIndex first = cellForKey(issue.where);
         if (!first.isValid())
             continue;

@@ -49,7 +49,7 @@ MissingJars::MissingJars(PlanPage &page, PlanSession &session, Kind kind)
         m_manualDownloadFileNames.clear();
         m_obstacle.clear();
     });
-    connect(&session, &PlanSession::issuesChanged, this, &MissingJars::addManuallyDownloadedJars,
+    connect(&session.issues(), &PlanIssues::changed, this, &MissingJars::addManuallyDownloadedJars,
             Qt::QueuedConnection);
 }
 

@@ -187,7 +187,7 @@ void PackChoice::startPackInspection()
 {
     m_packWatcher.watch(m_inspectedPath);
     m_packInspection.reset();
-    m_session.setProductPackInspection(std::nullopt);
+    m_session.inspectedFiles().setProductPack(std::nullopt);
     m_shownPackPathAndProductId.clear();
     m_inspectionWatcher.setFuture({}); // Discard the result of an inspection that is still running.
     if (m_inspectedPath.isEmpty()) {
@@ -212,7 +212,7 @@ void PackChoice::onInspectionFinished(const PackInspection &inspection)
         m_session.endUndoMerging();
         m_shouldUseDetectedProduct = false;
     }
-    m_session.setProductPackInspection(inspection.result);
+    m_session.inspectedFiles().setProductPack(inspection.result);
     showPackInspectionStatus();
     emit m_page.statusChanged();
 }
@@ -246,7 +246,7 @@ void PackChoice::showPackInspectionStatus()
 
 QList<Issue> PackChoice::packIssues() const
 {
-    QList<Issue> packIssues = m_session.issuesForSettings({u"source"_s});
+    QList<Issue> packIssues = m_session.issues().ofSettings({u"source"_s});
     // PackView has its own row for a pack of another product.
     packIssues.removeIf([](const Issue &issue) { return issue.has(IssueFlag::OtherProduct); });
     return packIssues;

@@ -48,7 +48,7 @@ ProductPage::ProductPage(PlanSession &session)
     body()->addSpacing(grid.lines(1.0 / 2));
     addDeploymentPatternCards();
     body()->addStretch(1);
-    connect(&session, &PlanSession::issuesChanged, this, &ProductPage::addDeferredWidgets);
+    connect(&session.issues(), &PlanIssues::changed, this, &ProductPage::addDeferredWidgets);
     connect(this, &PlanPage::statusChanged, this, &ProductPage::continueIfPackIsRead);
     addDeferredWidgets();
 }

@@ -84,7 +84,7 @@ void SecurityForm::fillPasswordRow(FormRow *row, const QString &label, const QSt
     }
     GeneratedPasswords &passwords = session().generatedPasswords();
     const auto updateButtonsAndExplanation = [=, this, &passwords] {
-        copyButton->setEnabled(session().secrets().contains(name));
+        copyButton->setEnabled(session().passwords().all().contains(name));
         changeButton->setVisible(passwords.isProtected(name));
         row->setExplanation(passwords.storageLocationMessage(name));
     };
@@ -98,8 +98,9 @@ void SecurityForm::markAdminPasswordAsNew()
     const bool mayBeDeployed = !session().isNew() ||
                                session().deploymentState().isKnownAsDeployed() ||
                                rememberedLastOutput(session().filePath()) != PlanOutput::None;
-    session().setPasswordIsNew(kAdminPasswordName,
-                               mayBeDeployed && session().secrets().contains(kAdminPasswordName));
+    session().passwords().setIsNew(kAdminPasswordName,
+                                   mayBeDeployed &&
+                                       session().passwords().all().contains(kAdminPasswordName));
 }
 
 /// Opens "More options" when it begins to hide a box that is cleared, or a password that is needed.
@@ -108,7 +109,7 @@ void SecurityForm::openOptionsIfNeeded()
     const ClusterPlan &plan = session().plan();
     const bool areNeeded =
         !plan.security.hasCustomAdminPassword || plan.security.keystore.isEmpty() ||
-        (hasKeystoreFile(plan) && !session().secrets().contains(kKeystorePasswordName));
+        (hasKeystoreFile(plan) && !session().passwords().all().contains(kKeystorePasswordName));
     if (!std::exchange(m_areOptionsNeeded, areNeeded) && areNeeded)
         openAdvancedSection();
 }
@@ -121,7 +122,7 @@ SecurityPage::SecurityPage(PlanSession &session)
       m_securityForm(new SecurityForm(session, *this))
 {
     body()->addWidget(m_securityForm, 1);
-    connect(&session, &PlanSession::secretsChanged, this, &PlanPage::statusChanged);
+    connect(&session.passwords(), &SessionPasswords::changed, this, &PlanPage::statusChanged);
 }
 
 StepStatus SecurityPage::status() const
@@ -130,7 +131,7 @@ StepStatus SecurityPage::status() const
     if (session().deploymentState().isKnownAsDeployed() ||
         std::ranges::any_of(plan().nodes, &NodePlan::wasImported))
         return {};
-    const Secrets &secrets = session().secrets();
+    const Secrets &secrets = session().passwords().all();
     if ((plan().security.hasCustomAdminPassword && !secrets.contains(kAdminPasswordName)) ||
         (hasKeystoreFile(plan()) && !secrets.contains(kKeystorePasswordName)))
         return {.summary = tr("Needs a password"), .state = State::NotChecked};

@@ -1,0 +1,64 @@
+#include "frame/session/sessionpasswords.h"
+
+#include "base/plan/clusterplan.h"
+#include "base/plan/databases.h"
+
+#include <utility>
+
+namespace das {
+
+void SessionPasswords::setAll(const Secrets &secrets)
+{
+    if (secrets == m_secrets)
+        return;
+    const Secrets previous = std::exchange(m_secrets, secrets);
+    for (const QString &name : QStringList(m_newNames)) {
+        if (name != kAdminPasswordName && previous.value(name) != m_secrets.value(name))
+            setIsNew(name, false);
+    }
+    emit changed();
+}
+
+void SessionPasswords::set(const QString &name, const std::optional<QString> &value)
+{
+    Secrets secrets = m_secrets;
+    if (value)
+        secrets.insert(name, *value);
+    else
+        secrets.remove(name);
+    setAll(secrets);
+}
+
+void SessionPasswords::followConnections(const ClusterPlan &before, const ClusterPlan &after)
+{
+    const QString name = passwordName(before, after.connection());
+    if (name == kDatabasePasswordName)
+        return;
+    Secrets secrets = m_secrets;
+    const auto renameSecret = [&secrets](const QString &from, const QString &to) {
+        if (secrets.contains(from))
+            secrets.insert(to, secrets.take(from));
+    };
+    renameSecret(kDatabasePasswordName, passwordName(after, before.connection()));
+    renameSecret(name, kDatabasePasswordName);
+    setAll(secrets);
+}
+
+void SessionPasswords::setIsNew(const QString &name, bool isNew)
+{
+    if (m_newNames.contains(name) == isNew)
+        return;
+    if (isNew)
+        m_newNames.append(name);
+    else
+        m_newNames.removeOne(name);
+    emit newNamesChanged();
+}
+
+void SessionPasswords::clearNewNames()
+{
+    if (!std::exchange(m_newNames, {}).isEmpty())
+        emit newNamesChanged();
+}
+
+} // namespace das
