@@ -169,30 +169,15 @@ StepStatus DeployPage::status() const
     return isVisible() ? m_review->status(*m_target) : StepStatus{.state = State::NotChecked};
 }
 
-QString DeployPage::reasonNotReady() const
+MainButton DeployPage::mainButton() const
 {
-    if (phase() == DeployPhase::Writing)
-        return isUndoing() ? tr("Undo in progress") : tr("Deployment in progress");
-    if (phase() == DeployPhase::Asking)
-        return m_review->missingConfirmation();
-    if (isDeployed() || needsNewReview())
-        return {};
-    if (const Issue *error = m_target->blockingError())
-        return tr("Fix this first: %1").arg(error->message);
-    if (const QString reason = session().clusterKeys().reasonNotReady(); !reason.isEmpty())
-        return reason;
-    if (const QString request = m_review->missing().fileRequest(); !request.isEmpty())
-        return request;
-    if (isComparing() && isTyping())
-        return {}; // validatePage() waits for the comparison.
-    if (const QString reason = m_target->reasonNotReady(); !reason.isEmpty())
-        return reason;
-    if (isComparing())
-        return tr("Comparing the files...");
-    if (const QStringList missing = m_target->missingPasswords(); !missing.isEmpty())
-        return passwordRequestText(plan(), missing.first());
-    return m_doubleClickGuard.isActive() ? tr("Check what the next deployment will change.")
-                                         : m_review->reasonNotReady();
+    return chooseMainButton({.session = session(),
+                             .target = *m_target,
+                             .run = *m_run,
+                             .review = *m_review,
+                             .isUndoing = isUndoing(),
+                             .isTyping = isTyping(),
+                             .mayBeDoubleClick = m_doubleClickGuard.isActive()});
 }
 
 void DeployPage::showReasonNotReady()
@@ -259,24 +244,6 @@ bool DeployPage::blocksNavigation() const
     return phase() == DeployPhase::Writing;
 }
 
-QString DeployPage::nextButtonText() const
-{
-    if (isUndoing() && m_run->hasEnded())
-        return tr("&Show history");
-    if (needsNewReview())
-        return tr("Chec&k again");
-    if (!isDeployed())
-        return m_target->nextButtonText(continuesAnyway());
-    if (opensFolder())
-        return tr("&Open folder");
-    return session().deploymentState().isKnownAsDeployed() ? tr("Show &cluster") : QString();
-}
-
-bool DeployPage::continuesAnyway() const
-{
-    return phase() == DeployPhase::Ready && !isDeployed() && m_review->predictsFailure();
-}
-
 std::optional<CheckAction> DeployPage::secondaryAction()
 {
     if (phase() == DeployPhase::Writing)
@@ -290,7 +257,8 @@ std::optional<CheckAction> DeployPage::secondaryAction()
                            }};
     if (m_run->hasEnded())
         return m_resultView->result().secondaryAction;
-    if (!session().deploymentState().isKnownAsDeployed() || isDeployed())
+    if (!session().deploymentState().isKnownAsDeployed() ||
+        mainButton().action != MainButton::Action::Deploy)
         return std::nullopt;
     return CheckAction{tr("Cancel"), u"cancelReviewButton"_s,
                        [this] { emit openingStepRequested(); }};
@@ -298,29 +266,38 @@ std::optional<CheckAction> DeployPage::secondaryAction()
 
 bool DeployPage::validatePage()
 {
-    if (phase() == DeployPhase::Asking) {
-        if (reasonNotReady().isEmpty()) {
+    using enum MainButton::Action;
+    const MainButton button = mainButton();
+    switch (button.action) {
+    case Wait:
+    case Continue:
+        break;
+    case ConfirmRun:
+        if (button.obstacle.isEmpty()) {
             m_review->reset();
             m_run->confirm();
         }
-        return false;
-    }
-    if (isUndoing()) {
+        break;
+    case ShowHistory:
         emit stepRequested(m_stepIdAfterUndo);
-        return false;
-    }
-    if (opensFolder()) {
-        m_resultView->openFolder(m_target->folder());
-        return false;
-    }
-    if (isDeployed())
-        return true;
-    if (needsNewReview()) {
+        break;
+    case CheckAgain:
         m_doubleClickGuard.start();
         checkAgain();
         focusInitialField();
-        return false;
+        break;
+    case OpenFolder:
+        m_resultView->openFolder(m_target->folder());
+        break;
+    case Deploy:
+        deployAfterClick();
+        break;
     }
+    return button.action == Continue;
+}
+
+void DeployPage::deployAfterClick()
+{
     // The button leaves the focus where it is, but a password is tested when its field loses it.
     const bool wasTyping = isTyping();
     m_review->showNotice({});
@@ -334,7 +311,6 @@ bool DeployPage::validatePage()
         m_summaryAtEarlyClick = m_review->view().summaryText();
     else
         reportDroppedClick();
-    return false;
 }
 
 /// Carries out a click that has come before the test or the comparison of what was just typed. It
@@ -347,7 +323,7 @@ void DeployPage::finishEarlyClick()
     const bool isAsShown =
         std::exchange(m_summaryAtEarlyClick, {}) == m_review->view().summaryText();
     if (isAsShown && tests.stoppedCount == 0 && isVisible() && phase() == DeployPhase::Ready &&
-        !isDeployed() && reasonNotReady().isEmpty())
+        mainButton().action == MainButton::Action::Deploy && reasonNotReady().isEmpty())
         confirmFailedTestsAndDeploy();
     else
         reportDroppedClick();
@@ -628,24 +604,6 @@ bool DeployPage::isComparing() const
 DeployPhase DeployPage::phase() const
 {
     return m_run->phase();
-}
-
-bool DeployPage::isDeployed() const
-{
-    return phase() == DeployPhase::Written ||
-           (phase() == DeployPhase::Ready && m_target->isAlreadyDeployed() &&
-            m_target->blockingError() == nullptr);
-}
-
-bool DeployPage::opensFolder() const
-{
-    return isDeployed() && !m_target->folder().isEmpty();
-}
-
-bool DeployPage::needsNewReview() const
-{
-    return (phase() == DeployPhase::Stopped || phase() == DeployPhase::Failed) &&
-           !m_target->canResume();
 }
 
 } // namespace das

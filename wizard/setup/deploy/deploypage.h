@@ -3,6 +3,7 @@
 #include "frame/page/planpage.h"
 #include "setup/changes/plannedchanges.h"
 #include "setup/deploy/deploytarget.h"
+#include "setup/deploy/mainbutton.h"
 
 #include <QTimer>
 
@@ -38,7 +39,7 @@ public:
     PlannedChanges &plannedChanges() { return m_plannedChanges; }
 
     StepStatus status() const override;
-    QString reasonNotReady() const override;
+    QString reasonNotReady() const override { return mainButton().obstacle; }
     void showReasonNotReady() override;
     QString helpText() const override;
     bool focusField(const QString &planKey) override;
@@ -46,11 +47,10 @@ public:
     void testConnections() override;
     bool blocksNavigation() const override;
     void stopRun() override;
-    QString nextButtonText() const override;
-    bool continuesAnyway() const override;
+    QString nextButtonText() const override { return mainButton().text; }
+    bool continuesAnyway() const override { return mainButton().continuesAnyway; }
     std::optional<CheckAction> secondaryAction() override;
-    /// Handles the main button. Returns true to continue to the next page. Otherwise, opens the
-    /// folder with the result or starts the deployment if it is ready, and returns false.
+    /// Carries out the action of the main button. Returns true to continue to the next page.
     bool validatePage() override;
 
     /// Starts `undo`, which changes nothing before the user has confirmed it here. The page then
@@ -76,6 +76,8 @@ private:
     void refresh();
     void refreshReview();
     void checkAgain();
+    MainButton mainButton() const;
+    void deployAfterClick();
     void finishEarlyClick();
     void reportDroppedClick();
     /// Returns true while the user types a path or a password for the folders or the bundles.
@@ -88,12 +90,6 @@ private:
     void recordSuccess();
     DeployPhase phase() const;
     bool isComparing() const;
-    /// Returns true if nothing is left to deploy.
-    bool isDeployed() const;
-    /// Returns true if the main button opens the folder with the result.
-    bool opensFolder() const;
-    /// Returns true if the last deployment has not succeeded, and cannot be resumed.
-    bool needsNewReview() const;
     bool isUndoing() const { return !m_methods.contains(m_target); }
 
     PlannedChanges m_plannedChanges;
