@@ -2736,10 +2736,6 @@
         <translation>تحقق مما إذا كان ينقص مضيف</translation>
     </message>
     <message>
-        <source>Use 2181</source>
-        <translation>استخدم 2181</translation>
-    </message>
-    <message>
         <source>Enter host:port</source>
         <translation>أدخل host:port</translation>
     </message>
@@ -7665,10 +7661,6 @@
         <translation>اجعل مهلة تجاوز الفشل %1 ث</translation>
     </message>
     <message>
-        <source>The failover time is not a number of seconds</source>
-        <translation>مهلة تجاوز الفشل ليست عددًا من الثواني</translation>
-    </message>
-    <message>
         <source>No failover time is set, and the default is ten minutes</source>
         <translation>لم تُعيَّن مهلة تجاوز الفشل، والافتراضية عشر دقائق</translation>
     </message>
@@ -8303,10 +8295,6 @@
     <message>
         <source>The server is started from another folder.</source>
         <translation>يُشغَّل الخادم من مجلد آخر.</translation>
-    </message>
-    <message>
-        <source>Enter the folder on the host that contains bin/java</source>
-        <translation>أدخل المجلد الذي يحتوي على bin/java على المضيف</translation>
     </message>
     <message>
         <source>The program %1 failed to start: %2</source>
@@ -13537,6 +13525,34 @@
     <message>
         <source>was written by a newer DAS Setup. Upgrade DAS Setup on this computer</source>
         <translation>كتبه إصدار أحدث من DAS Setup. حدّث DAS Setup على هذا الحاسوب</translation>
+    </message>
+    <message>
+        <source>Keep all events</source>
+        <translation>احتفظ بكل الأحداث</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid failover time</source>
+        <translation>%1 ليس زمنًا صالحًا لتجاوز الفشل</translation>
+    </message>
+    <message>
+        <source>Enter a number from %1 to %2</source>
+        <translation>أدخل رقمًا من %1 إلى %2</translation>
+    </message>
+    <message>
+        <source>%1 is not a complete jar file</source>
+        <translation>%1 ليس ملف jar كاملًا</translation>
+    </message>
+    <message>
+        <source>The servers could not load it. Its download may have been interrupted.</source>
+        <translation>لن تتمكن الخوادم من تحميله. ربما انقطع تنزيله.</translation>
+    </message>
+    <message>
+        <source>Remove this value</source>
+        <translation>أزل هذه القيمة</translation>
+    </message>
+    <message>
+        <source>%1 is not a number from %2 to %3</source>
+        <translation>%1 ليس رقمًا من %2 إلى %3</translation>
     </message>
 </context>
 <context>

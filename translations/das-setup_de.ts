@@ -2736,10 +2736,6 @@
         <translation>Prüfen Sie, ob ein Host fehlt</translation>
     </message>
     <message>
-        <source>Use 2181</source>
-        <translation>2181 verwenden</translation>
-    </message>
-    <message>
         <source>Enter host:port</source>
         <translation>Geben Sie host:port ein</translation>
     </message>
@@ -7601,10 +7597,6 @@
         <translation>Failover nach %1 Sekunden</translation>
     </message>
     <message>
-        <source>The failover time is not a number of seconds</source>
-        <translation>Die Failover-Zeit ist keine Anzahl von Sekunden</translation>
-    </message>
-    <message>
         <source>No failover time is set, and the default is ten minutes</source>
         <translation>Es ist keine Failover-Zeit festgelegt, und der Standard beträgt zehn Minuten</translation>
     </message>
@@ -8219,10 +8211,6 @@
     <message>
         <source>The server is started from another folder.</source>
         <translation>Der Server wird aus einem anderen Ordner gestartet.</translation>
-    </message>
-    <message>
-        <source>Enter the folder on the host that contains bin/java</source>
-        <translation>Geben Sie den Ordner auf dem Host ein, der bin/java enthält</translation>
     </message>
     <message>
         <source>The program %1 failed to start: %2</source>
@@ -13345,6 +13333,34 @@
     <message>
         <source>was written by a newer DAS Setup. Upgrade DAS Setup on this computer</source>
         <translation>wurde von einem neueren DAS Setup geschrieben. Aktualisieren Sie DAS Setup auf diesem Computer</translation>
+    </message>
+    <message>
+        <source>Keep all events</source>
+        <translation>Alle Ereignisse behalten</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid failover time</source>
+        <translation>%1 ist keine gültige Failover-Zeit</translation>
+    </message>
+    <message>
+        <source>Enter a number from %1 to %2</source>
+        <translation>Geben Sie eine Zahl von %1 bis %2 ein</translation>
+    </message>
+    <message>
+        <source>%1 is not a complete jar file</source>
+        <translation>%1 ist keine vollständige Jar-Datei</translation>
+    </message>
+    <message>
+        <source>The servers could not load it. Its download may have been interrupted.</source>
+        <translation>Die Server könnten sie nicht laden. Ihr Download wurde vielleicht unterbrochen.</translation>
+    </message>
+    <message>
+        <source>Remove this value</source>
+        <translation>Diesen Wert entfernen</translation>
+    </message>
+    <message>
+        <source>%1 is not a number from %2 to %3</source>
+        <translation>%1 ist keine Zahl von %2 bis %3</translation>
     </message>
 </context>
 <context>

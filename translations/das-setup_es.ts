@@ -2736,10 +2736,6 @@
         <translation>Compruebe si falta un host</translation>
     </message>
     <message>
-        <source>Use 2181</source>
-        <translation>Usar 2181</translation>
-    </message>
-    <message>
         <source>Enter host:port</source>
         <translation>Introduzca host:puerto</translation>
     </message>
@@ -7601,10 +7597,6 @@
         <translation>Conmutar tras %1 segundos</translation>
     </message>
     <message>
-        <source>The failover time is not a number of seconds</source>
-        <translation>El tiempo de conmutación no es un número de segundos</translation>
-    </message>
-    <message>
         <source>No failover time is set, and the default is ten minutes</source>
         <translation>No hay tiempo de conmutación definido y el predeterminado es de diez minutos</translation>
     </message>
@@ -8219,10 +8211,6 @@
     <message>
         <source>The server is started from another folder.</source>
         <translation>El servidor se inicia desde otra carpeta.</translation>
-    </message>
-    <message>
-        <source>Enter the folder on the host that contains bin/java</source>
-        <translation>Introduzca la carpeta del host que contiene bin/java</translation>
     </message>
     <message>
         <source>The program %1 failed to start: %2</source>
@@ -13345,6 +13333,34 @@
     <message>
         <source>was written by a newer DAS Setup. Upgrade DAS Setup on this computer</source>
         <translation>fue escrito por un DAS Setup más reciente. Actualice DAS Setup en este equipo</translation>
+    </message>
+    <message>
+        <source>Keep all events</source>
+        <translation>Conservar todos los eventos</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid failover time</source>
+        <translation>%1 no es un tiempo de conmutación válido</translation>
+    </message>
+    <message>
+        <source>Enter a number from %1 to %2</source>
+        <translation>Introduzca un número de %1 a %2</translation>
+    </message>
+    <message>
+        <source>%1 is not a complete jar file</source>
+        <translation>%1 no es un archivo jar completo</translation>
+    </message>
+    <message>
+        <source>The servers could not load it. Its download may have been interrupted.</source>
+        <translation>Los servidores no podrían cargarlo. Puede que su descarga se haya interrumpido.</translation>
+    </message>
+    <message>
+        <source>Remove this value</source>
+        <translation>Quitar este valor</translation>
+    </message>
+    <message>
+        <source>%1 is not a number from %2 to %3</source>
+        <translation>%1 no es un número de %2 a %3</translation>
     </message>
 </context>
 <context>

@@ -2736,10 +2736,6 @@
         <translation>Verifique se falta algum host</translation>
     </message>
     <message>
-        <source>Use 2181</source>
-        <translation>Usar 2181</translation>
-    </message>
-    <message>
         <source>Enter host:port</source>
         <translation>Informe host:porta</translation>
     </message>
@@ -7601,10 +7597,6 @@
         <translation>Fazer failover após %1 segundos</translation>
     </message>
     <message>
-        <source>The failover time is not a number of seconds</source>
-        <translation>O tempo de failover não é um número de segundos</translation>
-    </message>
-    <message>
         <source>No failover time is set, and the default is ten minutes</source>
         <translation>Nenhum tempo de failover foi definido, e o padrão é dez minutos</translation>
     </message>
@@ -8219,10 +8211,6 @@
     <message>
         <source>The server is started from another folder.</source>
         <translation>O servidor é iniciado a partir de outra pasta.</translation>
-    </message>
-    <message>
-        <source>Enter the folder on the host that contains bin/java</source>
-        <translation>Informe a pasta do host que contém bin/java</translation>
     </message>
     <message>
         <source>The program %1 failed to start: %2</source>
@@ -13345,6 +13333,34 @@
     <message>
         <source>was written by a newer DAS Setup. Upgrade DAS Setup on this computer</source>
         <translation>foi gravado por um DAS Setup mais recente. Atualize o DAS Setup neste computador</translation>
+    </message>
+    <message>
+        <source>Keep all events</source>
+        <translation>Manter todos os eventos</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid failover time</source>
+        <translation>%1 não é um tempo de failover válido</translation>
+    </message>
+    <message>
+        <source>Enter a number from %1 to %2</source>
+        <translation>Digite um número de %1 a %2</translation>
+    </message>
+    <message>
+        <source>%1 is not a complete jar file</source>
+        <translation>%1 não é um arquivo jar completo</translation>
+    </message>
+    <message>
+        <source>The servers could not load it. Its download may have been interrupted.</source>
+        <translation>Os servidores não conseguiriam carregá-lo. O download pode ter sido interrompido.</translation>
+    </message>
+    <message>
+        <source>Remove this value</source>
+        <translation>Remover este valor</translation>
+    </message>
+    <message>
+        <source>%1 is not a number from %2 to %3</source>
+        <translation>%1 não é um número de %2 a %3</translation>
     </message>
 </context>
 <context>

@@ -2736,10 +2736,6 @@
         <translation>请检查是否遗漏了主机</translation>
     </message>
     <message>
-        <source>Use 2181</source>
-        <translation>使用 2181</translation>
-    </message>
-    <message>
         <source>Enter host:port</source>
         <translation>请输入 host:port</translation>
     </message>
@@ -7585,10 +7581,6 @@
         <translation>%1 秒后进行故障转移</translation>
     </message>
     <message>
-        <source>The failover time is not a number of seconds</source>
-        <translation>故障转移时间不是秒数</translation>
-    </message>
-    <message>
         <source>No failover time is set, and the default is ten minutes</source>
         <translation>未设置故障转移时间，默认为十分钟</translation>
     </message>
@@ -8198,10 +8190,6 @@
     <message>
         <source>The server is started from another folder.</source>
         <translation>服务器是从另一个目录启动的。</translation>
-    </message>
-    <message>
-        <source>Enter the folder on the host that contains bin/java</source>
-        <translation>请输入主机上包含 bin/java 的目录</translation>
     </message>
     <message>
         <source>The program %1 failed to start: %2</source>
@@ -13297,6 +13285,34 @@
     <message>
         <source>was written by a newer DAS Setup. Upgrade DAS Setup on this computer</source>
         <translation>由较新的 DAS Setup 写入。请升级本机上的 DAS Setup</translation>
+    </message>
+    <message>
+        <source>Keep all events</source>
+        <translation>保留所有事件</translation>
+    </message>
+    <message>
+        <source>%1 is not a valid failover time</source>
+        <translation>%1 不是有效的故障转移时间</translation>
+    </message>
+    <message>
+        <source>Enter a number from %1 to %2</source>
+        <translation>请输入 %1 到 %2 之间的数字</translation>
+    </message>
+    <message>
+        <source>%1 is not a complete jar file</source>
+        <translation>%1 不是完整的 jar 文件</translation>
+    </message>
+    <message>
+        <source>The servers could not load it. Its download may have been interrupted.</source>
+        <translation>服务器将无法加载它。其下载可能已中断。</translation>
+    </message>
+    <message>
+        <source>Remove this value</source>
+        <translation>删除此值</translation>
+    </message>
+    <message>
+        <source>%1 is not a number from %2 to %3</source>
+        <translation>%1 不是 %2 到 %3 之间的数字</translation>
     </message>
 </context>
 <context>
