@@ -16,17 +16,17 @@ namespace {
 /// Replaces each path in `plan` that refers to this computer with the result of `replacement`.
 void replaceLocalPaths(ClusterPlan &plan, const auto &replacement)
 {
-    for (const auto &[key, setting, value] : allPlanValues(plan)) {
-        if (setting->scope != SettingScope::LocalPath ||
-            (key == "security/keystore"_L1 && !hasKeystoreFile(plan)))
-            continue;
+    const bool awaitsKeystore = plan.security.keystore == kNewKeystorePathPlaceholder;
+    if (awaitsKeystore)
+        plan.security.keystore.clear();
+    replaceValues(plan, SettingScope::LocalPath, [&replacement](const QVariant &value) -> QVariant {
         if (value.typeId() == QMetaType::QStringList)
-            setValueAt(plan, key,
-                       value.toStringList() | std::views::transform(replacement) |
-                           std::ranges::to<QStringList>());
-        else
-            setValueAt(plan, key, replacement(value.toString()));
-    }
+            return value.toStringList() | std::views::transform(replacement) |
+                   std::ranges::to<QStringList>();
+        return value.toString().isEmpty() ? QString() : replacement(value.toString());
+    });
+    if (awaitsKeystore)
+        plan.security.keystore = kNewKeystorePathPlaceholder;
 }
 
 } // namespace

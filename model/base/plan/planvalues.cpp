@@ -19,8 +19,12 @@ public:
 
     void visitSettings(auto &section)
     {
-        for (const Setting &setting : settingDescriptions(section))
-            visitValue(m_planKeyPrefix + setting.key, setting, &section);
+        const QStringView requestedKey =
+            QStringView(m_requestedPlanKey).mid(m_planKeyPrefix.size());
+        for (const Setting &setting : settingDescriptions(section)) {
+            if (m_requestedPlanKey.isEmpty() || requestedKey == setting.key)
+                visitValue(m_planKeyPrefix + setting.key, setting, &section);
+        }
     }
     void visitHostEntries(QLatin1StringView key, auto &entries)
     {
@@ -100,6 +104,35 @@ struct SettingFilter {
     }
 };
 
+/// A visitor that replaces the values of the settings with one scope. It builds no plan keys,
+/// because it runs several times for each keystroke in the window.
+struct ValueReplacer {
+    SettingScope scope;
+    const std::function<QVariant(const QVariant &)> &replacement;
+
+    void visitSettings(auto &section) const
+    {
+        for (const Setting &setting : settingDescriptions(section)) {
+            if (setting.scope == scope)
+                setting.accessor.write(&section, replacement(setting.accessor.read(&section)));
+        }
+    }
+    void visitHostEntries(QLatin1StringView /*key*/, QList<HostEntry> & /*entries*/) const {}
+    void visitObject(QLatin1StringView /*key*/, auto &section, KeyPresence /*presence*/ = {}) const
+    {
+        visitPlanSection(*this, section);
+    }
+    void visitList(QLatin1StringView key, auto &sections) const
+    {
+        for (auto &section : sections)
+            visitObject(key, section);
+    }
+    void visitNamedObjects(QLatin1StringView key, auto &sections) const
+    {
+        visitList(key, sections);
+    }
+};
+
 QList<PlanValue> collectMatchingPlanValues(const ClusterPlan &plan, const QString &requestedPlanKey)
 {
     QList<PlanValue> values;
@@ -144,6 +177,12 @@ ClusterPlan withOnlySettings(ClusterPlan plan, const std::function<bool(const Se
 {
     SettingFilter{isKept}.visitObject({}, plan);
     return plan;
+}
+
+void replaceValues(ClusterPlan &plan, SettingScope scope,
+                   const std::function<QVariant(const QVariant &)> &replacement)
+{
+    ValueReplacer{.scope = scope, .replacement = replacement}.visitObject({}, plan);
 }
 
 const Setting *settingForPlanKey(const QString &planKey)

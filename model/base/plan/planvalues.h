@@ -35,6 +35,11 @@ void setValueAt(ClusterPlan &plan, const QString &planKey, const QVariant &value
 /// refuses. If it refuses all settings of a list, such as the nodes, the list has its default too.
 ClusterPlan withOnlySettings(ClusterPlan plan, const std::function<bool(const Setting &)> &isKept);
 
+/// Passes the value of each setting with `scope` to `replacement`, and stores its result. The
+/// entries of the hosts table stay as they are.
+void replaceValues(ClusterPlan &plan, SettingScope scope,
+                   const std::function<QVariant(const QVariant &)> &replacement);
+
 /// Returns the description of the setting at a path such as "nodes/1/port", ignoring the node index
 /// or connection name. Returns nullptr if there is no such setting.
 const Setting *settingForPlanKey(const QString &planKey);
