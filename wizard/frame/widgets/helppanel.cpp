@@ -36,6 +36,8 @@ public:
     /// Wraps long lines of code, and gives tables single borders.
     void fitContentToWidth()
     {
+        QTextCursor edit(document());
+        edit.beginEditBlock(); // Otherwise each change lays the whole page out again.
         for (QTextBlock block = document()->begin(); block.isValid(); block = block.next()) {
             QTextBlockFormat format = block.blockFormat();
             if (!format.nonBreakableLines())
@@ -54,6 +56,7 @@ public:
             format.setCellPadding(Grid(this).lines(1.0 / 4));
             table->setFormat(format);
         }
+        edit.endEditBlock();
     }
 
 protected:
