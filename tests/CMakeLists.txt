@@ -153,7 +153,7 @@ function(das_add_test_program program)
             endif()
         endif()
     endforeach()
-    set_target_properties(${program} PROPERTIES DAS_OPERATE_LIBRARIES "${operate_libraries}" UNITY_BUILD_BATCH_SIZE 48)
+    set_target_properties(${program} PROPERTIES DAS_OPERATE_LIBRARIES "${operate_libraries}" UNITY_BUILD_BATCH_SIZE 52)
     # The linker keeps the first copy of each inline function that it meets. The copies in the tests are unoptimized, and would make
     # the model run at about half its speed. The model's libraries therefore come before the object files of the tests.
     target_link_options(${program} PRIVATE "LINKER:--whole-archive${archives},--no-whole-archive")

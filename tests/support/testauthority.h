@@ -33,12 +33,14 @@ private:
     static void createCertificate(const QString &keyFile, const QString &certificateFile,
                                   const QString &name, const QStringList &options)
     {
-        runProgram(QStringLiteral("openssl"),
-                   QStringLiteral("req -x509 -newkey rsa:2048 -nodes -days 2").split(u' ') +
-                       QStringList{QStringLiteral("-subj"), QStringLiteral("/CN=") + name,
-                                   QStringLiteral("-keyout"), keyFile, QStringLiteral("-out"),
-                                   certificateFile} +
-                       options);
+        runProgram(
+            QStringLiteral("openssl"),
+            QStringLiteral("req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2")
+                    .split(u' ') +
+                QStringList{QStringLiteral("-subj"), QStringLiteral("/CN=") + name,
+                            QStringLiteral("-keyout"), keyFile, QStringLiteral("-out"),
+                            certificateFile} +
+                options);
     }
 
     QTemporaryDir m_folder;
