@@ -471,6 +471,7 @@ export LC_ALL=C
 objections=
 outcome='Nothing was changed.'
 changes=
+mounts=
 changes_product=
 driver_decisions=
 server=

@@ -17,6 +17,9 @@
 # If a file cannot be replaced in step 3, $work/failed is created, and the old files are put back. That can be repeated
 # after an interruption too.
 #
+# A rename cannot cross a mount. If the installation folder contains one, step 3 first copies each new file beside its
+# place, and renames those copies once all of them are on the disk.
+#
 # node.sh and its parts are among the files that step 3 replaces or deletes. Step 1 therefore copies them into $work,
 # and the installed node.sh runs that copy until the change is over; see may_have_lost_parts.
 
@@ -49,9 +52,18 @@ apply_changes() { # NEW_BACKUP USED_BACKUP ID_AFTER_AN_UNDO
 
 # Waits until everything that was written is on the disk. Old versions of sync can only flush all file systems.
 flush() {
-    if ! sync -f . 2>/dev/null; then
+    if ! with_lines ".$newline$mounts" sync -f 2>/dev/null; then
         sync
     fi
+}
+
+# Sets `mounts` to the mount points inside the installation folder, a line each.
+find_mounts() {
+    mounts=$(prefix=$home/ awk '{
+        gsub(/\\040/, " ", $2)
+        if (index($2, ENVIRON["prefix"]) == 1)
+            print $2
+    }' /proc/self/mounts)
 }
 
 # ---- The lock, and the recovery from an interruption -----------------------------------------------------------------
@@ -81,6 +93,7 @@ take_lock() {
             refuse busy "Process ${holder%:*} is working in $home. Try again after its end."
         fi
     done
+    find_mounts
     recover_from_interruption
 }
 
@@ -240,16 +253,69 @@ replace_files() {
     changes=$(cat "$work/old/changes.txt")
     removed=$(sed -n 's/^[a-z]* - [^ ]* [^ ]* - //p' "$work/old/changes.txt") # SOURCE and WANTED are -.
     if [ ! -e "$work/failed" ]; then
-        if move_into_place '' && with_lines "$removed" rm -f; then
+        if move_across_mounts && move_into_place '' && with_lines "$removed" rm -f; then
             return 0
         fi
     fi
     true >"$work/failed" || return
     flush || return
+    each_change remove_copy || return
     each_change put_back_file || return
     end_transaction || return
     remove_leftovers
     fail not-written "A file could not be replaced, so all files of $home were restored. Fix the cause above."
+}
+
+# Moves the product's files from $work/new to their places, if a rename may not reach those. A full disk makes it fail
+# before it has replaced any.
+move_across_mounts() {
+    if [ -z "$mounts" ]; then
+        return 0
+    fi
+    each_change copy_beside_place && flush && each_change rename_copy && flush && each_change forget_new_file
+}
+
+# Sets `destination` to the file of the present change, or to the target of that link, and `neighbour` to a name beside it.
+find_place() {
+    destination=./$path
+    if [ -h "$path" ]; then
+        destination=$(readlink -f "$path")
+    fi
+    neighbour=$destination.das-setup
+}
+
+# Succeeds if the present change has a file of the product in $work/new, and calls find_place.
+awaits_move() {
+    case $path in
+    das-setup/*) return 1 ;;
+    esac
+    find_place
+    [ -f "$work/new/$path" ]
+}
+
+copy_beside_place() {
+    if awaits_move; then
+        mkdir -p "${destination%/*}" && rm -f "$neighbour" && cp -a "$work/new/$path" "$neighbour"
+    fi
+}
+
+rename_copy() {
+    if awaits_move; then
+        mv -f "$neighbour" "$destination"
+    fi
+}
+
+forget_new_file() {
+    if awaits_move; then
+        rm -f "$work/new/$path"
+    fi
+}
+
+remove_copy() {
+    find_place
+    if [ -e "$neighbour" ]; then
+        rm -f "$neighbour"
+    fi
 }
 
 # Renames the entries of a folder in $work/new to their places. A symbolic link stays, and its target is replaced.
@@ -276,8 +342,8 @@ put_back_file() {
     if [ "$now" = - ]; then
         rm -f "$path"
     elif ! cmp -s "$work/old/$path" "$path"; then
-        cp -a "$work/old/$path" "$work/back" || return
-        mv -f "$work/back" "$(readlink -f "$path")"
+        find_place
+        cp -a "$work/old/$path" "$neighbour" && flush && mv -f "$neighbour" "$destination"
     fi
 }
 
@@ -337,7 +403,7 @@ end_transaction() {
 # the copy of the script in $work, so that it can be run again for as long as it exists.
 remove_leftovers() {
     if [ ! -f "$record" ]; then
-        rm -rf "$work/old" "$work/new" "$work/back" "$work/used" "$work"/retired-*
+        rm -rf "$work/old" "$work/new" "$work/used" "$work"/retired-*
         {
             rm -f "$open_restart" das-setup/node.sh
             find das-setup -depth -type d -exec rmdir {} \;

@@ -4,7 +4,11 @@
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 
+#include <QScopeGuard>
 #include <QTest>
+
+#include <sched.h>
+#include <sys/mount.h>
 
 using namespace Qt::StringLiterals;
 
@@ -40,6 +44,37 @@ private slots:
     void initTestCase() { BundleScriptFixture::skipUnlessRoot(); }
 
     void init() { m_fixture = std::make_unique<BundleScriptFixture>(); }
+
+    void full_volume_leaves_all_files_as_they_were_data() { test::addShellRows(); }
+    void full_volume_leaves_all_files_as_they_were()
+    {
+        if (::unshare(CLONE_NEWNS) != 0 ||
+            ::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0)
+            QSKIP("this user may not mount a file system");
+        const QString volume = m_fixture->home + u"/repository"_s;
+        QCOMPARE(::mount("tmpfs", qPrintable(volume), "tmpfs", 0, "size=64k"), 0);
+        const auto unmount = qScopeGuard([&volume] { ::umount(qPrintable(volume)); });
+        const QString carbonXml = m_fixture->home + u'/' + m_fixture->carbonXmlPath;
+        BundleScriptFixture::createFile(carbonXml, "stock\n", 0640);
+        BundleScriptFixture::createFile(volume + u"/log"_s, QByteArray(qsizetype(56) * 1024, 'x'));
+        m_fixture->chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
+        m_fixture->changes.files.first().after = QByteArray(qsizetype(20) * 1024, 'c');
+        m_fixture->regenerateBundle();
+        const test::FolderSnapshot before =
+            BundleScriptFixture::snapshotProductFiles(m_fixture->home);
+        VERIFY_RUN(install(), 3, "were restored");
+        QVERIFY(BundleScriptFixture::snapshotProductFiles(m_fixture->home) == before);
+
+        QVERIFY(QFile::remove(volume + u"/log"_s));
+        VERIFY_RUN(install(), 0, "written");
+        QCOMPARE(fileContent(carbonXml), m_fixture->changes.files.first().after);
+        QCOMPARE(fileMode(carbonXml), 0640U);
+        QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->jar), QByteArray("j\0r", 3));
+        VERIFY_RUN(undo(), 0, "written");
+        QCOMPARE(QDir(volume + u"/conf"_s).entryList(QDir::Files | QDir::Hidden),
+                 QStringList{u"carbon.xml"_s});
+        QCOMPARE(fileContent(carbonXml), QByteArray("stock\n"));
+    }
 
     void files_are_installed_with_their_modes_and_owner_data() { test::addShellRows(); }
     void files_are_installed_with_their_modes_and_owner()
