@@ -118,6 +118,7 @@ prepare_changes() {
     old_files=
     overwritten=
     added=
+    public=
     private=
     expected=
     each_change list_file
@@ -132,6 +133,8 @@ prepare_changes() {
     with_lines "$added" copy_files "$bundle" "$work/new" || return
     find "$work" -type d ! -perm -200 -exec chmod u+w {} + || return
     chmod 700 "$backups" "$work/new/das-setup" || return
+    chmod -R go-w "$work/new/das-setup" || return
+    with_lines "$public" chmod 644 || return
     each_change fill_file || return
     with_lines "$private" restrict || return
     if [ -n "$restart_note" ]; then
@@ -152,6 +155,7 @@ keeps_attributes() {
 #   `old_files`     the files to copy to $work/old
 #   `overwritten`   the files that keep their attributes
 #   `added`         the files to copy from the bundle
+#   `public`        the added files that get the mode 644
 #   `private`       the new files that have a password
 #   `expected`      the checksums of all copies, as input for sha256sum
 list_file() {
@@ -171,6 +175,9 @@ list_file() {
         overwritten=$overwritten$path$newline
     elif [ "$source" = bundle ]; then
         added=$added$path$newline
+        case $mode:$path in
+        644:* | *:START-HERE.txt | *:UPDATE.txt) public=$public$work/new/$path$newline ;;
+        esac
     fi
     case $mode in
     ?00) private=$private$work/new/$path$newline ;;
@@ -187,7 +194,7 @@ copy_files() { # FROM TO PATH...
 }
 
 # Gives the file of one change in $work/new its content, unless it was copied from the bundle already. A restored file
-# also gets its earlier time.
+# also gets its earlier time, and an added one the mode of the record, which an unpacked zip may have lost.
 fill_file() {
     if [ "$wanted" = - ]; then
         return 0
@@ -199,6 +206,8 @@ fill_file() {
         fi
     elif [ "$source" != bundle ]; then
         cp -a -L "$copy" "$work/new/$path"
+    elif [ "$mode" != 644 ] && [ "$mode" != copied ]; then
+        chmod "$mode" "$work/new/$path"
     fi
 }
 

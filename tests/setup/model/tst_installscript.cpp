@@ -45,6 +45,24 @@ private slots:
 
     void init() { m_fixture = std::make_unique<BundleScriptFixture>(); }
 
+    void added_file_gets_the_mode_of_the_record_data() { test::addShellRows(); }
+    void added_file_gets_the_mode_of_the_record()
+    {
+        m_fixture->changes.files.append({.path = u"bin/added.sh"_s,
+                                         .before = {},
+                                         .after = ":\n",
+                                         .mode = 0755,
+                                         .isNew = true,
+                                         .changes = {}});
+        m_fixture->regenerateBundle();
+        QCOMPARE(QProcess::execute(u"chmod"_s, {u"-R"_s, u"777"_s, m_fixture->bundle}), 0);
+        VERIFY_RUN(install(), 0, "written");
+        QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->jar), 0644U);
+        QCOMPARE(fileMode(m_fixture->home + u"/bin/added.sh"_s), 0755U);
+        QCOMPARE(fileMode(m_fixture->home + u"/START-HERE.txt"_s), 0644U);
+        QCOMPARE(fileMode(m_fixture->home + u"/das-setup/node.sh"_s) & 0022U, 0U);
+    }
+
     void full_volume_leaves_all_files_as_they_were_data() { test::addShellRows(); }
     void full_volume_leaves_all_files_as_they_were()
     {
