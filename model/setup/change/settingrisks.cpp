@@ -25,7 +25,7 @@ constexpr RiskRule kRiskRules[]{
     {kServicePasswordRisk, RiskTrigger::OwnToOwn, RiskScope::HasRun,
      "The server fails after its restart if the new password is outdated or not valid yet."_L1},
     {kPurgingRisk, RiskTrigger::Lower, RiskScope::HasRun,
-     "Events that are older will be deleted."_L1},
+     "Older events will be deleted, and on DAS also the older results of Spark scripts."_L1},
     {kDataLeftBehindRisk, RiskTrigger::FromOwn, RiskScope::HasRun,
      "No data is copied from the old database."_L1},
     {kRegistryLossRisk, RiskTrigger::ToReplace, RiskScope::HasRun,

@@ -411,7 +411,7 @@ is_copy_of_jar() { # PATH JAR
 #
 #   earlier, later   follows 20270104T091502114Z
 #                    setting eventStore/keepDays<TAB>Days to keep events<TAB>forever<TAB>30<TAB>text<TAB>yes<TAB>...
-#                    risk purging<TAB>lower<TAB>has-run<TAB>Events that are older will be deleted.
+#                    risk purging<TAB>lower<TAB>has-run<TAB>Older events will be deleted...
 #   findings         jar repository/components/lib/driver-0.jar                  a jar that the node has now
 #                    known bundle 644 9f86... 60a3... repository/conf/carbon.xml   a line of `changes`
 # shellcheck disable=SC2016 # The text is for awk.

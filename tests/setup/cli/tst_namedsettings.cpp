@@ -92,11 +92,11 @@ private slots:
         m_plan.eventStore.eventRetentionDays = 30;
         m_plan.nodes[0].heapSize = u"3g"_s;
         createBundle();
-        const QByteArrayList lines{
-            "This bundle changes node1:\n", "  Heap size: 2g -> 3g\n",
-            "  Days to keep events: forever -> 30    Events that are older will be deleted. "
-            "[purging]\n",
-            "node1 is stopped"};
+        const QByteArrayList lines{"This bundle changes node1:\n", "  Heap size: 2g -> 3g\n",
+                                   "  Days to keep events: forever -> 30    Older events will be "
+                                   "deleted, and on DAS also the older results of Spark scripts. "
+                                   "[purging]\n",
+                                   "node1 is stopped"};
         for (const QString &options : {u"--check"_s, QString()})
             verify(install(options), 2, lines + QByteArrayList{"with: --accept purging ["},
                    {"Database", "password"});
