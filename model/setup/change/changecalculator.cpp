@@ -75,11 +75,31 @@ Result<ChangeSet> ChangeCalculator::changesFor(const Baseline &baseline)
         return fail(missingPasswordMessage(missingNames.first()));
     if (!m_input.isPreview && !changes->refusalReason.isEmpty())
         return fail(changes->refusalReason);
+    for (FileChange &file : changes->files) {
+        if (!file.isBinary && !file.isNew)
+            file.bytesInPack = bytesInPack(file.path);
+    }
     if (changes->isNew)
         changes->effects = {.usesNewDatabase = changes->effects.usesNewDatabase,
                             .enablesClustering = true,
                             .newRetentionDays = m_input.plan.eventStore.eventRetentionDays};
     return changes;
+}
+
+/// Returns a file of the product pack, or nothing if the pack is missing or is a node's own folder.
+QByteArray ChangeCalculator::bytesInPack(const QString &path)
+{
+    if (!m_packForDiffs) {
+        const auto isFolderOfNode = [pack = QFileInfo(m_input.source)](const Baseline &baseline) {
+            return baseline.kind != BaselineKind::Pack && QFileInfo(baseline.path) == pack;
+        };
+        const bool isUsable =
+            !m_input.source.isEmpty() && std::ranges::none_of(m_known, isFolderOfNode);
+        m_packForDiffs = isUsable ? das::openPack(m_input.source).value_or(nullptr) : nullptr;
+    }
+    if (m_packForDiffs.value() != nullptr && !m_bytesInPackByPath.contains(path))
+        m_bytesInPackByPath.insert(path, bytesOrEmpty(*m_packForDiffs.value(), path));
+    return m_bytesInPackByPath.value(path);
 }
 
 QHash<QString, CopiedPeer> ChangeCalculator::copiedPeers(const QList<Baseline> &baselines)

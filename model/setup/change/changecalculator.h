@@ -57,6 +57,7 @@ private:
     bool isManaged(const NodeFiles &files);
     const Member *findPeer(const NodePlan &node);
     Result<NodeFiles> openPack(bool isForBundle);
+    QByteArray bytesInPack(const QString &path);
     Result<ChangeSet> uncheckedChangesFor(const Baseline &baseline);
     void addRecord(const Baseline &baseline, const NodeFiles &files, ChangeSet &changes);
     Result<ChangeSet> changesOfConfiguredNode(const Baseline &baseline, const NodeFiles &files);
@@ -78,6 +79,8 @@ private:
     std::optional<NodeFiles> m_pack;
     std::optional<PlanApplier> m_packApplier;
     QList<RecordedSetting> m_settingsOfPack;
+    std::optional<std::shared_ptr<const PackSource>> m_packForDiffs; ///< Null if there is none.
+    QHash<QString, QByteArray> m_bytesInPackByPath;
 };
 
 /// Returns the error for a new node that cannot be deployed without the product pack.

@@ -2,6 +2,7 @@
 
 #include "base/document/secretvalues.h"
 
+#include <QSet>
 #include <QStringDecoder>
 
 #include <dtl/dtl.hpp>
@@ -201,23 +202,44 @@ std::vector<ComparedLine> comparedLines(const DecodedFile &before, const Decoded
     return lines;
 }
 
-/// Groups the changed lines and their context into the hunks of a unified diff.
-std::vector<std::span<const ComparedLine>> splitIntoHunks(std::span<const ComparedLine> lines,
-                                                          size_t contextLines)
+/// Returns for each of `lines` whether the diff shows it. That is so for a changed line, and for up
+/// to kContextLines lines on each side, as far as `fileOfPack` has them too.
+std::vector<bool> findShownLines(std::span<const ComparedLine> lines, const DecodedFile &after,
+                                 const DecodedFile &fileOfPack)
 {
-    std::vector<std::span<const ComparedLine>> hunks;
-    size_t begin = 0;
-    size_t end = 0; // The end index of the most recent hunk.
+    QSet<QStringView> linesOfPack;
+    for (const QStringView line : fileOfPack.lines)
+        linesOfPack.insert(line.trimmed());
+    const auto isContextOfPack = [&](size_t i) {
+        return lines[i].kind == LineKind::Context &&
+               linesOfPack.contains(after.lines[size_t(lines[i].after) - 1].trimmed());
+    };
+    std::vector<bool> isShown(lines.size());
     for (size_t i = 0; i < lines.size(); ++i) {
         if (lines[i].kind == LineKind::Context)
             continue;
-        const size_t contextBeginIndex = i - std::min(i, contextLines);
-        if (hunks.empty() || contextBeginIndex > end) {
-            begin = contextBeginIndex;
-            hunks.emplace_back();
-        }
-        end = std::min(lines.size(), i + contextLines + 1);
-        hunks.back() = lines.subspan(begin, end - begin);
+        isShown[i] = true;
+        for (size_t distance = 1;
+             distance <= std::min<size_t>(i, kContextLines) && isContextOfPack(i - distance);
+             ++distance)
+            isShown[i - distance] = true;
+        for (size_t next = i + 1;
+             next < std::min(lines.size(), i + 1 + kContextLines) && isContextOfPack(next); ++next)
+            isShown[next] = true;
+    }
+    return isShown;
+}
+
+/// Groups the consecutive shown lines into the hunks of a unified diff.
+std::vector<std::span<const ComparedLine>> splitIntoHunks(std::span<const ComparedLine> lines,
+                                                          const std::vector<bool> &isShown)
+{
+    std::vector<std::span<const ComparedLine>> hunks;
+    for (size_t i = 0; i < lines.size(); ++i) {
+        if (isShown[i] && i > 0 && isShown[i - 1])
+            hunks.back() = {hunks.back().data(), hunks.back().size() + 1};
+        else if (isShown[i])
+            hunks.push_back(lines.subspan(i, 1));
     }
     return hunks;
 }
@@ -298,14 +320,15 @@ void addHunk(FileDiff &diff, std::span<const ComparedLine> hunk, const ComparedL
 }
 
 /// Returns the hunks of the diff, without the "---" and "+++" header lines.
-FileDiff computeDiffHunks(const QByteArray &before, const QByteArray &after, size_t contextLines,
-                          PasswordVisibility passwordVisibility)
+FileDiff computeDiffHunks(const QByteArray &before, const QByteArray &after,
+                          const QByteArray &bytesInPack, PasswordVisibility passwordVisibility)
 {
     const DecodedFile oldFile(before);
     const DecodedFile newFile(after);
     FileDiff diff;
     const std::vector<ComparedLine> lines = comparedLines(oldFile, newFile);
-    for (const std::span<const ComparedLine> hunk : splitIntoHunks(lines, contextLines)) {
+    for (const std::span<const ComparedLine> hunk :
+         splitIntoHunks(lines, findShownLines(lines, newFile, DecodedFile(bytesInPack)))) {
         const ComparedLine precedingLine =
             hunk.data() == lines.data() ? ComparedLine() : *std::prev(hunk.data());
         addHunk(diff, hunk, precedingLine, oldFile, newFile, passwordVisibility);
@@ -318,7 +341,7 @@ FileDiff computeDiffHunks(const QByteArray &before, const QByteArray &after, siz
 FileDiff diffOfCopiedFile(const QString &nodeId, const FileChange &file, const FileOfPeer &copied,
                           PasswordVisibility passwordVisibility)
 {
-    FileDiff diff = computeDiffHunks(copied.bytes, file.after, 0, passwordVisibility);
+    FileDiff diff = computeDiffHunks(copied.bytes, file.after, {}, passwordVisibility);
     if (!diff.unified.isEmpty())
         diff.unified.prepend(u"--- a/%1/%3\n+++ b/%2/%3\n"_s.arg(copied.peerId, nodeId, file.path));
     diff.unified.prepend(u"Copied from %1: %2/%3\n"_s.arg(copied.peerId, nodeId, file.path));
@@ -339,7 +362,7 @@ FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
     const QString newPathInHeader = u"b/"_s + displayPath;
     if (file.isBinary)
         return {u"Binary files %1 and %2 differ\n"_s.arg(oldPathInHeader, newPathInHeader), 0, 0};
-    FileDiff diff = computeDiffHunks(file.before, file.after, kContextLines, passwordVisibility);
+    FileDiff diff = computeDiffHunks(file.before, file.after, file.bytesInPack, passwordVisibility);
     diff.unified.prepend(u"--- %1\n+++ %2\n"_s.arg(oldPathInHeader, newPathInHeader));
     return diff;
 }

@@ -18,9 +18,10 @@ struct FileDiff {
     int removedLineCount = 0; ///< The number of removed lines.
 };
 
-/// Returns the unified diff of one file with three lines of context. Passwords are masked after the
-/// comparison, so a changed password still appears as a changed line. A file that a new node copies
-/// is listed by name, with only those lines that are edited in it.
+/// Returns the unified diff of one file with up to three lines of context, which must be in
+/// FileChange::bytesInPack. Passwords are masked after the comparison, so a changed password still
+/// appears as a changed line. A file that a new node copies is listed by name, with only those
+/// lines that are edited in it.
 FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
                      PasswordVisibility passwordVisibility);
 

@@ -139,9 +139,10 @@ class TestRemoteLeaks : public QObject {
         QVERIFY_OK(writeFile(planFile(), planToJson(plan), kPublicFileMode));
         DAS_RUN_STEP(runWithoutLeak({u"diff"_s, planFile(), u"--json"_s}));
         DAS_RUN_STEP(runWithoutLeak({u"diff"_s, planFile()}));
-        for (const char *text :
-             {"KeyStorePassword=********", "\"secretKey\">********", "das:********@"})
+        for (const char *text : {"KeyStorePassword=********", "das:********@"})
             QVERIFY2(m_output.contains(text), m_output.constData());
+        // This line is beside a changed one, but the product pack does not have it.
+        QVERIFY2(!m_output.contains("secretKey"), m_output.constData());
     }
 
     void deployment_leaves_the_nodes_their_secrets(const QString &urlOptions)

@@ -21,6 +21,7 @@ FileChange makeFileChange(const QByteArray &before, const QByteArray &after)
     change.path = u"conf/a.txt"_s;
     change.before = before;
     change.after = after;
+    change.bytesInPack = before;
     return change;
 }
 
@@ -40,6 +41,19 @@ private slots:
         change.after = change.copiedFile->bytes;
         QCOMPARE(unifiedDiff(u"n"_s, change, PasswordVisibility::Shown).unified,
                  u"Copied from peer: n/conf/a.txt\n"_s);
+    }
+
+    void unchanged_line_is_shown_only_if_the_pack_has_it()
+    {
+        FileChange change = makeFileChange("a\nown user:token\nb\nc\nown too\nd\n",
+                                           "a\nown user:token\nb\nC\nown too\nD\n");
+        change.bytesInPack = "a\r\nb\r\nc\r\nd\r\n";
+        const QString header = u"--- a/n/conf/a.txt\n+++ b/n/conf/a.txt\n"_s;
+        QCOMPARE(unifiedDiff(u"n"_s, change, PasswordVisibility::Masked).unified,
+                 header + u"@@ -3,2 +3,2 @@\n b\n-c\n+C\n@@ -6 +6 @@\n-d\n+D\n"_s);
+        change.bytesInPack.clear();
+        QCOMPARE(unifiedDiff(u"n"_s, change, PasswordVisibility::Masked).unified,
+                 header + u"@@ -4 +4 @@\n-c\n+C\n@@ -6 +6 @@\n-d\n+D\n"_s);
     }
 
     void equal_files_have_no_diff()
