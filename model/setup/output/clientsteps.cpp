@@ -105,6 +105,7 @@ QVariantMap loadBalancerValues(const ProductProfile &profile, const ClusterPlan 
     }
     return {{u"publicName"_s, plan.cluster.loadBalancerHostName},
             {u"servers"_s, servers},
+            {u"hasKeystore"_s, hasKeystoreFile(plan)},
             {u"hosts"_s, hosts},
             {u"parentFolderPattern"_s, kPathTraversalPattern},
             {u"dashboardPathPattern"_s, kDashboardUrlPathPattern},

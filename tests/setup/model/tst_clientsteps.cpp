@@ -174,7 +174,7 @@ private slots:
         for (const QString &line :
              {u"\n    server 10.0.0.1:9444;\n    server 10.0.0.2:9444;\n"_s,
               u"\n    server_name das.example.com;\n"_s,
-              u"\n    server dashboard2 10.0.0.2:9444 check ssl verify none cookie dashboard2\n"_s})
+              u"\n    server dashboard2 10.0.0.2:9444 check cookie dashboard2\n"_s})
             QVERIFY2(notes.contains(line), qPrintable(line));
         for (NodePlan &node : plan.nodes)
             node.roles.setFlag(Role::Dashboard, false);

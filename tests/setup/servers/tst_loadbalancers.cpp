@@ -48,27 +48,35 @@ private slots:
         QTest::addColumn<QString>("firstWord");
         QTest::addColumn<QString>("frame");
         QTest::addColumn<QStringList>("command");
-        QTest::newRow("nginx") << u"upstream "_s << kNginxTemplate
-                               << QStringList{u"nginx"_s, u"-c"_s};
-        QTest::newRow("HAProxy") << u"frontend "_s << u"%1"_s << QStringList{u"haproxy"_s, u"-f"_s};
+        QTest::addColumn<bool>("isImpostor");
+        for (const bool isImpostor : {false, true}) {
+            const char *node = isImpostor ? "node with another key" : "own node";
+            QTest::addRow("nginx, %s", node) << u"upstream "_s << kNginxTemplate
+                                             << QStringList{u"nginx"_s, u"-c"_s} << isImpostor;
+            QTest::addRow("HAProxy, %s", node)
+                << u"frontend "_s << u"%1"_s << QStringList{u"haproxy"_s, u"-f"_s} << isImpostor;
+        }
     }
     void load_balancers_publish_only_the_dashboards()
     {
         QFETCH(const QString, firstWord);
         QFETCH(const QString, frame);
         QFETCH(const QStringList, command);
+        QFETCH(const bool, isImpostor);
         DAS_NEEDS_PROGRAM("nginx");
         DAS_NEEDS_PROGRAM("haproxy");
         DAS_NEEDS_PROGRAM("openssl");
         test::ServerProcess node;
         test::ServerProcess balancer;
         const QString name = balancer.path(u"das.example.com"_s);
-        QCOMPARE(QProcess::execute(u"openssl"_s,
-                                   {u"req"_s, u"-x509"_s, u"-newkey"_s, u"ec"_s, u"-pkeyopt"_s,
-                                    u"ec_paramgen_curve:P-256"_s, u"-nodes"_s, u"-subj"_s,
-                                    u"/CN=das.example.com"_s, u"-keyout"_s, name + u".key"_s,
-                                    u"-out"_s, name + u".pem"_s}),
-                 0);
+        const QString trustedName = balancer.path(u"das-nodes"_s);
+        for (const QString &file : {name, trustedName})
+            QCOMPARE(QProcess::execute(u"openssl"_s,
+                                       {u"req"_s, u"-x509"_s, u"-newkey"_s, u"ec"_s, u"-pkeyopt"_s,
+                                        u"ec_paramgen_curve:P-256"_s, u"-nodes"_s, u"-subj"_s,
+                                        u"/CN=das.example.com"_s, u"-keyout"_s, file + u".key"_s,
+                                        u"-out"_s, file + u".pem"_s}),
+                     0);
         const QByteArray key = *readFile(name + u".key"_s);
         QVERIFY_OK(
             writeFile(name + u".pem"_s, key + *readFile(name + u".pem"_s), kPrivateFileMode));
@@ -76,18 +84,20 @@ private slots:
         // A second nginx simulates the servers behind the load balancer. It responds to every path
         // with status 200.
         const int nodePort = test::findFreePort();
-        node.writeFile(u"lines"_s, kNginxTemplate
-                                       .arg(u"server { listen %1 ssl; ssl_certificate %2.pem; "
-                                            "ssl_certificate_key %2.key; return 200; }\n"_s.arg(
-                                                QString::number(nodePort), name))
-                                       .replace(u"FOLDER"_s, node.folder())
-                                       .toUtf8());
+        node.writeFile(u"lines"_s,
+                       kNginxTemplate
+                           .arg(u"server { listen %1 ssl; ssl_certificate %2.pem; "
+                                "ssl_certificate_key %2.key; return 200; }\n"_s.arg(
+                                    QString::number(nodePort), isImpostor ? name : trustedName))
+                           .replace(u"FOLDER"_s, node.folder())
+                           .toUtf8());
         QVERIFY2(
             node.start(test::findProgram(u"nginx"_s), {u"-c"_s, node.path(u"lines"_s)}, nodePort),
             node.output().constData());
 
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         plan.cluster.loadBalancerHostName = u"das.example.com"_s;
+        plan.security.keystore = u"cluster.jks"_s;
         plan.nodes[0].ip = u"127.0.0.2"_s;
         plan.nodes[1].ip = u"127.0.0.3"_s;
         plan.nodes[0].portOffset = plan.nodes[1].portOffset = nodePort - 9443;
@@ -105,6 +115,10 @@ private slots:
                                 {command.last(), balancer.path(u"lines"_s)}, port),
                  balancer.output().constData());
 
+        if (isImpostor) {
+            QCOMPARE_GE(statusOfRequest(port, "/portal", u"127.0.0.1"_s), 502);
+            return;
+        }
         for (const char *path : {"/portal", "/portal/dashboards/orders", "/outputui/orders/1.0.0",
                                  "/shindig/gadgets/concat?1=../a.js"})
             QCOMPARE(statusOfRequest(port, path, u"127.0.0.1"_s), 200);
