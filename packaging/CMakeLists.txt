@@ -71,11 +71,12 @@ creates a bundle for each node.")
 
 set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_NAME das-setup)
 # The first cluster needs Java for keytool and for the test of the JDBC driver, and Maven to download that driver.
-# OpenSSH reaches the nodes. The Qt SQL driver is needed to test connections to PostgreSQL. MariaDB and Subversion are needed for the
-# sandbox, a trial cluster on this computer. Unlike the full MariaDB packages, the "-core" packages install no system service.
-set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_RECOMMENDS
-    "default-jre-headless, maven, openssh-client, libqt6sql6-psql, mariadb-client-core, mariadb-server-core, subversion")
-set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_SUGGESTS "das-setup-wizard, libsecret-1-0")
+# OpenSSH reaches the nodes. The Qt SQL driver is needed to test connections to PostgreSQL.
+set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_RECOMMENDS "default-jre-headless, maven, openssh-client, libqt6sql6-psql, subversion")
+# The sandbox needs Subversion and MariaDB. apt would remove a MySQL server to install a recommended MariaDB, so that is only suggested.
+# Unlike the full MariaDB packages, the "-core" packages install no system service.
+set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_SUGGESTS "das-setup-wizard, libsecret-1-0, mariadb-client-core, mariadb-server-core")
+set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_CONTROL_EXTRA ${CMAKE_CURRENT_SOURCE_DIR}/debian/preinst ${CMAKE_CURRENT_SOURCE_DIR}/debian/postinst)
 set(CPACK_DEBIAN_DAS-SETUP_DESCRIPTION "${common_description}
 
 This package contains the command line, which needs no display.")

@@ -10,7 +10,7 @@ export DAS_REQUIRE_SERVERS=1 # The servers are installed now, so a missing serve
 # Checks the format of the C++ sources, and lints the shell scripts.
 style() {
     git ls-files '*.cpp' '*.h' | xargs clang-format-22 --dry-run -Werror
-    shellcheck -x packaging/*.sh packaging/clean/* packaging/portable/*.sh tests/realcluster/*.sh tests/hosts/*.sh
+    shellcheck -x packaging/*.sh packaging/clean/* packaging/debian/*inst packaging/portable/*.sh tests/realcluster/*.sh tests/hosts/*.sh
 }
 
 # Checks on real servers that the connection tests and validation rules agree with the products' own clients.

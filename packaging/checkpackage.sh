@@ -5,10 +5,12 @@
 set -eu
 cd "$(dirname "$0")/.."
 
-# Two lintian warnings are suppressed. The changelog closes no Debian bug, because the packages are not uploaded to
-# Debian's archive. The Java class for the JDBC test is not in a jar, because only das-setup uses it.
+# Three lintian warnings are suppressed. The changelog closes no Debian bug, because the packages are not uploaded to
+# Debian's archive. The Java class for the JDBC test is not in a jar, because only das-setup uses it. postinst
+# sets an alternative only to restore the choice that the system had.
 lintian --allow-root --fail-on error,warning \
-    --suppress-tags initial-upload-closes-no-bugs,package-installs-java-bytecode build/release/packages/*.deb
+    --suppress-tags initial-upload-closes-no-bugs,package-installs-java-bytecode \
+    --suppress-tags maintainer-script-sets-alternative-improperly build/release/packages/*.deb
 
 # The guide's first cluster needs these programs, so a default installation must bring them.
 for package in default-jre-headless maven; do
@@ -43,6 +45,15 @@ test "$(find "$folder/pages" -name '*.png' -size +4k | wc -l)" -ge 8
 if with_debians_libraries ldd "$folder/usr/libexec/das-setup/das-sql" 2>&1 | grep 'not found'; then
     exit 1
 fi
+
+# The README's command must not remove a MySQL server. apt simulates it with a list of packages that has a stand-in for
+# one, and lacks MariaDB's server and client.
+awk -v RS= -v ORS='\n\n' '!/^Package: mariadb-(server|client)/' /var/lib/dpkg/status >"$folder/status"
+for part in server client; do
+    printf '%s\n' "Package: mysql-$part-core-8.0" 'Status: install ok installed' 'Version: 8.0' "Architecture: $architecture" \
+        "Provides: virtual-mysql-$part-core" "Conflicts: virtual-mysql-$part-core" 'Description: stand-in' '' >>"$folder/status"
+done
+apt-get --simulate --no-remove --install-recommends -o "Dir::State::status=$folder/status" install ./build/release/packages/*.deb >/dev/null
 
 desktop-file-validate packaging/desktop/*.desktop
 appstreamcli validate --no-net --strict --pedantic build/release/packaging/*.metainfo.xml

@@ -70,7 +70,7 @@ Result<> checkSandboxPrograms()
     packagesToInstall.removeDuplicates();
     return fail(Text::tr("The sandbox needs these programs: %1. On Debian, install them with: %2")
                     .arg(missingPrograms.join(u", "_s),
-                         u"sudo apt install "_s + packagesToInstall.join(u' ')));
+                         u"sudo apt install --no-remove "_s + packagesToInstall.join(u' ')));
 }
 
 Result<> startSandboxDatabase(LocalServer &server, const QString &folder,

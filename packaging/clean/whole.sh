@@ -18,8 +18,12 @@ list_files() {
 apt-get update -q >apt.log
 useradd --create-home person
 
-echo "Trying the command line with only its required packages"
+echo "Trying the command line with only its required packages, beside the configuration of a MySQL server"
+mkdir /etc/mysql
+touch /etc/mysql/mysql.cnf
+update-alternatives --quiet --install /etc/mysql/my.cnf my.cnf /etc/mysql/mysql.cnf 200
 install ./das-setup_*.deb
+test "$(readlink -f /etc/mysql/my.cnf)" = /etc/mysql/mysql.cnf
 if dpkg -s libqt6gui6 >/dev/null 2>&1; then
     echo "The package of the command line depends on Qt GUI." >&2
     exit 1
@@ -27,7 +31,7 @@ fi
 as_ordinary_user sh /mnt/commandline.sh
 test -x /usr/libexec/das-setup/das-sql
 
-echo "Trying the sandbox with the packages that are recommended for it"
+echo "Trying the sandbox with the packages that it needs"
 install mariadb-client-core mariadb-server-core subversion
 setpriv --reuid=person --regid=person --clear-groups env HOME=/home/person das-setup sandbox /home/person/sandbox --once
 
