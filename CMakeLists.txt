@@ -47,6 +47,7 @@ set(CMAKE_AUTOUIC OFF)
 add_library(das_options INTERFACE)
 target_compile_options(das_options INTERFACE
     -fPIC # Programs get the same option as libraries, so that they can use the same precompiled header.
+    -fno-exceptions # Errors are values of Result. The code for unwinding would take a tenth of the time to compile.
     -Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual -Wcast-qual
     $<$<VERSION_LESS:${Qt6_VERSION},6.5>:-Wconversion> # Macros such as QTRY_COMPARE() trigger this warning since Qt 6.5.
     $<${DAS_HARDENED}:-Wdate-time>

@@ -31,6 +31,8 @@ target_include_directories(das_cli_setup PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(das_cli_setup PUBLIC das_model_setup das_sandbox das_keyring PRIVATE das_options CLI11::CLI11)
 target_compile_definitions(das_cli_setup PRIVATE DAS_SETUP_VERSION="${PROJECT_VERSION}")
 target_precompile_headers(das_cli_setup REUSE_FROM das_support)
+# CLI11 reports a wrong command line with an exception, which this file catches.
+set_source_files_properties(cli/frame/cli.cpp PROPERTIES COMPILE_OPTIONS -fexceptions SKIP_PRECOMPILE_HEADERS ON)
 
 add_library(das_cli_operate STATIC
     cli/operate/commands.cpp
