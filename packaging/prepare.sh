@@ -9,7 +9,7 @@
 export CCACHE_BASEDIR="$PWD" CCACHE_DEPEND=1
 export CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime,locale
 
-compiler_megabytes=1600 # The largest object needs 1,470 MB with GCC 12.
+compiler_megabytes=1600 # The largest object needs 1,340 MB with GCC 16.
 test_megabytes=500      # The largest test needs 435 MB.
 # The user's own number of compilers is lowered too if it does not fit.
 CMAKE_BUILD_PARALLEL_LEVEL=$(count_jobs "$compiler_megabytes" "${CMAKE_BUILD_PARALLEL_LEVEL:-}")
