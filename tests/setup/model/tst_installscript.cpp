@@ -2,6 +2,7 @@
 #include "support/exhaustive.h"
 #include "support/filelisting.h"
 #include "support/resultmacros.h"
+#include "support/serverprocess.h"
 #include "support/testmain.h"
 
 #include <QScopeGuard>
@@ -68,7 +69,7 @@ private slots:
     {
         if (::unshare(CLONE_NEWNS) != 0 ||
             ::mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0)
-            QSKIP("this user may not mount a file system");
+            DAS_SKIP_UNPRIVILEGED("this user may not mount a file system");
         const QString volume = m_fixture->home + u"/repository"_s;
         QCOMPARE(::mount("tmpfs", qPrintable(volume), "tmpfs", 0, "size=64k"), 0);
         const auto unmount = qScopeGuard([&volume] { ::umount(qPrintable(volume)); });
