@@ -15,8 +15,8 @@ struct SettingForm {
     };
 
     Kind kind = Kind::Any;
-    /// The rule that reports another number or path. Only a setting that needs a fix or a condition
-    /// of its own names another one.
+    /// The ID of the validation rule that reports an invalid number or path. Name a rule other than
+    /// the default only if the setting needs its own fix, or is checked only under a condition.
     const char *ruleId = "setting.invalid";
     int minimum = 0;
     int maximum = 65535;

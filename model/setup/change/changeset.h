@@ -55,8 +55,8 @@ struct FileChange {
     QList<Change> changes;
     /// Set if a new node copies this text file. A diff then shows only how `after` differs from it.
     std::optional<FileOfPeer> copiedFile = {};
-    /// The same file of the product pack, if that is known. A diff shows only its lines as context,
-    /// because any other line can have a secret of the node's administrator.
+    /// The contents of the file at `path` in the product pack, or empty if they are unknown. A diff
+    /// shows an unchanged line only if it occurs here, because other lines can contain secrets.
     QByteArray bytesInPack = {};
 
     bool isDeleted() const { return !isNew && after.isEmpty(); }
