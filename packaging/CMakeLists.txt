@@ -70,7 +70,7 @@ connections, shows every line that will change, and deploys over SSH or
 creates a bundle for each node.")
 
 set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_NAME das-setup)
-# The first cluster needs Java for keytool and for the test of the JDBC driver, and Maven to download that driver.
+# The first cluster needs Java for the test of the JDBC driver, and Maven to download that driver.
 # OpenSSH reaches the nodes. The Qt SQL driver is needed to test connections to PostgreSQL.
 set(CPACK_DEBIAN_DAS-SETUP_PACKAGE_RECOMMENDS "default-jre-headless, maven, openssh-client, libqt6sql6-psql, subversion")
 # The sandbox needs Subversion and MariaDB. apt would remove a MySQL server to install a recommended MariaDB, so that is only suggested.

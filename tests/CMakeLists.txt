@@ -313,6 +313,7 @@ das_add_test(cli_tests setup/cli/tst_keyscommand EXHAUSTIVE QUICK new_keystore_h
 das_add_test(cli_tests setup/cli/tst_laterbundles)
 das_add_test(cli_tests setup/cli/tst_localdeployment QUICK restore_recovers_file_contents_permissions_and_timestamps)
 das_add_test(cli_tests setup/cli/tst_onehost)
+das_add_test(cli_tests setup/cli/tst_safedefaults QUICK first_bundles_get_a_key_and_passwords_and_close_the_servers)
 das_add_test(cli_tests setup/cli/tst_secretsource)
 das_add_test(cli_tests setup/cli/tst_securevault QUICK folders_can_be_changed_after_ciphertool)
 das_add_test(cli_tests setup/cli/tst_namedsettings QUICK zip_names_each_setting_and_asks_about_purging)

@@ -2844,10 +2844,6 @@
         <translation>يجب أن يبدأ بـ http:// أو https:// أو svn://.</translation>
     </message>
     <message>
-        <source>Add http://</source>
-        <translation>أضف http://</translation>
-    </message>
-    <message>
         <source>svn+ssh is not supported</source>
         <translation>svn+ssh غير مدعوم</translation>
     </message>
@@ -7050,10 +7046,6 @@
         <translation>ليس في الخطة مخزن مفاتيح لتجديده. شغّل `das-setup keys` دون --renew، أو أدخل مخزن مفاتيح العقد في security/keystore</translation>
     </message>
     <message>
-        <source>Created a key pair, and entered its keystore in the plan. Keep the keystore private, and back it up.</source>
-        <translation>أُنشئ زوج مفاتيح، وأُدخل مخزن مفاتيحه في الخطة. حافظ على سرية مخزن المفاتيح، وانسخه احتياطيًا.</translation>
-    </message>
-    <message>
         <source>Copied the keystore into the JKS format, and entered the copy in the plan.</source>
         <translation>نُسخ مخزن المفاتيح بتنسيق JKS، وأُدخلت النسخة في الخطة.</translation>
     </message>
@@ -7090,10 +7082,6 @@
         <translation>ينشئ زوج مفاتيح العنقود، أو يجدد شهادته</translation>
     </message>
     <message>
-        <source>Creates a keystore and its certificate file beside the plan, and enters the keystore in the plan. Without a password for it, one is generated. If the plan has a keystore, its key is never replaced, but a PKCS12 file is copied into the JKS format. This command needs Java&apos;s keytool.</source>
-        <translation>ينشئ مخزن مفاتيح وملف شهادته بجوار الخطة، ويُدخل مخزن المفاتيح في الخطة. إن لم تكن له كلمة مرور، تُولَّد واحدة. إذا كان في الخطة مخزن مفاتيح، فلا يُستبدل مفتاحه أبدًا، لكن ملف PKCS12 يُنسخ بتنسيق JKS. يحتاج هذا الأمر إلى أداة keytool من Java.</translation>
-    </message>
-    <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
         <translation>بدأ تشغيل العقد، وهي تستمع على كل واجهات الشبكة. سجّل الدخول باسم admin، بقيمة admin.password من الملف أعلاه.</translation>
     </message>
@@ -7124,10 +7112,6 @@
     <message>
         <source>The cluster&apos;s key pair</source>
         <translation>زوج مفاتيح العنقود</translation>
-    </message>
-    <message>
-        <source>The cluster&apos;s key pair is not created yet</source>
-        <translation>لم يُنشأ زوج مفاتيح العنقود بعد</translation>
     </message>
     <message>
         <source>proxyPort in catalina-server.xml and the host in the portal&apos;s designer.json are not changed; reset them if the node is no longer behind a load balancer</source>
@@ -7719,10 +7703,6 @@
     <message>
         <source>The contents of the keystore are not checked</source>
         <translation>لم تُفحص محتويات مخزن المفاتيح</translation>
-    </message>
-    <message>
-        <source>This needs the keystore password and Java&apos;s keytool.</source>
-        <translation>يتطلب ذلك كلمة مرور مخزن المفاتيح وأداة keytool من Java.</translation>
     </message>
     <message>
         <source>Enter the keystore password, which is called %1 in a secrets file</source>
@@ -8341,10 +8321,6 @@
         <translation>لا يستعلم العقد</translation>
     </message>
     <message>
-        <source>The plan&apos;s keystore does not exist. If the cluster is deployed, fetch it with --from-nodes. Otherwise, remove security/keystore from the plan to create a new key pair</source>
-        <translation>مخزن مفاتيح الخطة غير موجود. إذا كان العنقود منشورًا، فاجلب المخزن باستخدام --from-nodes. وإلا فأزل security/keystore من الخطة لإنشاء زوج مفاتيح جديد</translation>
-    </message>
-    <message>
         <source>Fetched the keystore from %1. Keep it private, and back it up.</source>
         <translation>جُلب مخزن المفاتيح من %1. حافظ على سريته، وانسخه احتياطيًا.</translation>
     </message>
@@ -8359,10 +8335,6 @@
     <message>
         <source>--user, --owner and --new-keys can only be used with --from-nodes</source>
         <translation>لا يمكن استخدام --user و --owner و --new-keys إلا مع --from-nodes</translation>
-    </message>
-    <message>
-        <source>Fetches the keystore and its password from a node over SSH, and saves both beside the plan</source>
-        <translation>يجلب مخزن المفاتيح وكلمة مروره من إحدى العقد عبر SSH، ويحفظهما بجوار الخطة</translation>
     </message>
     <message>
         <source>Sign in there, to see whether a node must be removed?</source>
@@ -11372,10 +11344,6 @@
         <translation>يطبع كل مشكلة مع مفتاحها في الخطة ومعرّفها، وتحتها سببها وحلّها. رمز الخروج 1: عُثر على خطأ.</translation>
     </message>
     <message>
-        <source>It has the same defaults as a new cluster in the window, except for the key pair, which `das-setup keys` creates. Replace its addresses and hosts with your own.</source>
-        <translation>لها القيم الافتراضية نفسها التي لعنقود جديد في النافذة، باستثناء زوج المفاتيح الذي ينشئه `das-setup keys`. ضع عناوينك ومضيفاتك مكان عناوينها ومضيفاتها.</translation>
-    </message>
-    <message>
         <source>%1 and %2 have the same installation folder, or one is inside the other; choose another one</source>
         <translation>لدى %1 و%2 مجلد التثبيت نفسه، أو أحد المجلدين داخل الآخر؛ اختر مجلدًا آخر</translation>
     </message>
@@ -11745,18 +11713,6 @@
     <message>
         <source>Creates a new certificate for the same key, with the names of all nodes</source>
         <translation>ينشئ شهادة جديدة للمفتاح نفسه، بأسماء كل العقد</translation>
-    </message>
-    <message>
-        <source>The plan now records that the administrator&apos;s password exists. Give your colleagues this version, so that they get no second password.</source>
-        <translation>تسجل الخطة الآن أن كلمة مرور المسؤول موجودة. أعطِ زملاءك هذه النسخة، كي لا يحصلوا على كلمة مرور ثانية.</translation>
-    </message>
-    <message>
-        <source>Set security/adminLoginExists in the plan, so that your colleagues get no second administrator&apos;s password. The plan could not be saved: %1</source>
-        <translation>عيّن security/adminLoginExists في الخطة، كي لا يحصل زملاؤك على كلمة مرور ثانية للمسؤول. تعذّر حفظ الخطة: %1</translation>
-    </message>
-    <message>
-        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove security/adminLoginExists from it</source>
-        <translation>%1 مفقودة، وللعنقود واحدة بالفعل. اطلبها ممن أنشأها، واستخدم --secrets FILE أو %3، أو استعد %2. إذا كانت الخطة نسخة لعنقود جديد، فأزل منها security/adminLoginExists</translation>
     </message>
     <message numerus="yes">
         <source>%1  %n files</source>
@@ -13554,6 +13510,254 @@
         <source>%1 is not a number from %2 to %3</source>
         <translation>%1 ليس رقمًا من %2 إلى %3</translation>
     </message>
+    <message>
+        <source>Send the Subversion password over plain HTTP, without encryption?</source>
+        <translation>هل تُرسل كلمة مرور Subversion عبر HTTP دون تشفير؟</translation>
+    </message>
+    <message>
+        <source>The answer could not be saved: %1</source>
+        <translation>تعذّر حفظ الإجابة: %1</translation>
+    </message>
+    <message>
+        <source>The cluster password was saved in %1.</source>
+        <translation>حُفظت كلمة مرور العنقود في %1.</translation>
+    </message>
+    <message>
+        <source>Fetches the keystore, its password and the cluster password from a node over SSH, and saves them beside the plan</source>
+        <translation>يجلب مخزن المفاتيح وكلمة مروره وكلمة مرور العنقود من عقدة عبر SSH، ويحفظها بجانب الخطة</translation>
+    </message>
+    <message>
+        <source>The plan was changed. Its next deployment ends this:</source>
+        <translation>تغيّرت الخطة. نشرها التالي يعالج ما يلي:</translation>
+    </message>
+    <message>
+        <source>First enters in the plan the safe values that an older or imported cluster lacks</source>
+        <translation>يُدخل أولًا في الخطة القيم الآمنة التي تنقص عنقودًا قديمًا أو مستوردًا</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s keystore does not exist. If the cluster is deployed, fetch it with --from-nodes. Otherwise, set security/keystore to &quot;new&quot; to create a new key pair</source>
+        <translation>مخزن مفاتيح الخطة غير موجود. إذا كان العنقود منشورًا فاجلبه باستخدام --from-nodes. وإلا فاضبط security/keystore على &quot;new&quot; لإنشاء زوج مفاتيح جديد</translation>
+    </message>
+    <message>
+        <source>Created a key pair, and entered its keystore in the plan. Keep %1 and %2 private, and back them up.</source>
+        <translation>أُنشئ زوج مفاتيح وأُدخل مخزنه في الخطة. حافظ على سرية %1 و%2، وانسخهما احتياطيًا.</translation>
+    </message>
+    <message>
+        <source>Run `das-setup keys` first, and use its files for each node. With --node, no key pair is created, because all nodes need the same one</source>
+        <translation>شغّل `das-setup keys` أولًا، واستخدم ملفاته لكل عقدة. مع --node لا يُنشأ زوج مفاتيح، لأن كل العقد تحتاج إلى الزوج نفسه</translation>
+    </message>
+    <message>
+        <source>Creates a keystore, its signing key and the certificate file for clients beside the plan, and enters the keystore in the plan. The first `bundle` or `deploy` does that too. Without a password for it, one is generated. If the plan has a keystore, its key is never replaced, but a PKCS12 file is copied into the JKS format. That and the renewal of a self-signed certificate need Java&apos;s keytool.</source>
+        <translation>ينشئ بجانب الخطة مخزن مفاتيح ومفتاح توقيعه وملف الشهادة للعملاء، ويُدخل المخزن في الخطة. أول `bundle` أو `deploy` يفعل ذلك أيضًا. إن لم تكن له كلمة مرور تُولَّد واحدة. إذا كان للخطة مخزن مفاتيح فلا يُستبدل مفتاحه أبدًا، لكن ملف PKCS12 يُنسخ إلى صيغة JKS. يحتاج ذلك وتجديد شهادة موقّعة ذاتيًا إلى keytool من Java.</translation>
+    </message>
+    <message>
+        <source>It has the same defaults as a new cluster in the window. Replace its addresses and hosts with your own.</source>
+        <translation>لها القيم الافتراضية نفسها لعنقود جديد في النافذة. استبدل عناوينها ومضيفيها بما لديك.</translation>
+    </message>
+    <message>
+        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove %4 from it</source>
+        <translation>%1 مفقودة، وللعنقود واحدة بالفعل. اسأل من أنشأها، واستخدم --secrets FILE أو %3، أو استعد %2. إذا كانت الخطة نسخة لعنقود جديد فاحذف %4 منها</translation>
+    </message>
+    <message>
+        <source>Set %1 in the plan, so that your colleagues get no second password. The plan could not be saved: %2</source>
+        <translation>اضبط %1 في الخطة كي لا يحصل زملاؤك على كلمة مرور ثانية. تعذّر حفظ الخطة: %2</translation>
+    </message>
+    <message>
+        <source>The plan now records which passwords exist. Give your colleagues this version, so that they get no second ones.</source>
+        <translation>تسجّل الخطة الآن كلمات المرور الموجودة. أعطِ زملاءك هذه النسخة كي لا يحصلوا على كلمات أخرى.</translation>
+    </message>
+    <message>
+        <source>The certificate could not be created: %1</source>
+        <translation>تعذّر إنشاء الشهادة: %1</translation>
+    </message>
+    <message>
+        <source>The signing key is damaged. Restore it from your backup</source>
+        <translation>مفتاح التوقيع تالف. استعده من نسختك الاحتياطية</translation>
+    </message>
+    <message>
+        <source>Admit only nodes with the cluster password</source>
+        <translation>اقبل فقط العقد التي تملك كلمة مرور العنقود</translation>
+    </message>
+    <message>
+        <source>Sets groupPassword in axis2.xml and spark.authenticate in spark-defaults.conf. Otherwise any host can join the cluster. All nodes must restart together.</source>
+        <translation>يضبط groupPassword في axis2.xml وspark.authenticate في spark-defaults.conf. وإلا أمكن لأي مضيف الانضمام إلى العنقود. يجب إعادة تشغيل كل العقد معًا.</translation>
+    </message>
+    <message>
+        <source>Cluster password</source>
+        <translation>كلمة مرور العنقود</translation>
+    </message>
+    <message>
+        <source>Close the page of Spark&apos;s application</source>
+        <translation>أغلق صفحة تطبيق Spark</translation>
+    </message>
+    <message>
+        <source>Sets spark.ui.enabled in spark-defaults.conf. The page has no sign-in, and shows the keystore password.</source>
+        <translation>يضبط spark.ui.enabled في spark-defaults.conf. الصفحة بلا تسجيل دخول، وتعرض كلمة مرور مخزن المفاتيح.</translation>
+    </message>
+    <message>
+        <source>Closing of Spark&apos;s page</source>
+        <translation>إغلاق صفحة Spark</translation>
+    </message>
+    <message>
+        <source>Close the servers that the cluster does not use</source>
+        <translation>أغلق الخوادم التي لا يستخدمها العنقود</translation>
+    </message>
+    <message>
+        <source>Turns off Spark&apos;s REST server, and Hazelcast&apos;s HTTP and memcache interfaces. They have no sign-in.</source>
+        <translation>يوقف خادم REST في Spark وواجهتي HTTP وmemcache في Hazelcast. فهي بلا تسجيل دخول.</translation>
+    </message>
+    <message>
+        <source>Closing of unused servers</source>
+        <translation>إغلاق الخوادم غير المستخدمة</translation>
+    </message>
+    <message>
+        <source>Close remote JMX</source>
+        <translation>أغلق JMX البعيد</translation>
+    </message>
+    <message>
+        <source>Sets StartRMIServer in jmx.xml. Clear this box if your monitoring uses JMX.</source>
+        <translation>يضبط StartRMIServer في jmx.xml. ألغِ تحديد هذا المربع إذا كانت مراقبتك تستخدم JMX.</translation>
+    </message>
+    <message>
+        <source>Closing of remote JMX</source>
+        <translation>إغلاق JMX البعيد</translation>
+    </message>
+    <message>
+        <source>Close plain HTTP to other hosts</source>
+        <translation>أغلق HTTP غير المشفّر أمام المضيفين الآخرين</translation>
+    </message>
+    <message>
+        <source>Sets the address of the HTTP connector in catalina-server.xml. Clear this box if a sender of events cannot use HTTPS.</source>
+        <translation>يضبط عنوان موصل HTTP في catalina-server.xml. ألغِ تحديد هذا المربع إذا تعذّر على مرسل أحداث استخدام HTTPS.</translation>
+    </message>
+    <message>
+        <source>Closing of plain HTTP</source>
+        <translation>إغلاق HTTP غير المشفّر</translation>
+    </message>
+    <message>
+        <source>Hide logs and data from other users of the hosts</source>
+        <translation>أخفِ السجلات والبيانات عن مستخدمي المضيفين الآخرين</translation>
+    </message>
+    <message>
+        <source>Starts the servers with the umask 027. A program that collects the logs must then be in the group of the server&apos;s user.</source>
+        <translation>يشغّل الخوادم بقيمة umask هي 027. عندئذ يجب أن يكون البرنامج الذي يجمع السجلات في مجموعة مستخدم الخادم.</translation>
+    </message>
+    <message>
+        <source>Private logs and data</source>
+        <translation>سجلات وبيانات خاصة</translation>
+    </message>
+    <message>
+        <source>%1 must have at least %2 characters</source>
+        <translation>يجب ألا يقل طول %1 عن %2 أحرف</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s key pair is not created yet. Open the Review page, or run `das-setup keys`. If some nodes have it already, add --from-nodes</source>
+        <translation>لم يُنشأ زوج مفاتيح العنقود بعد. افتح صفحة المراجعة، أو شغّل `das-setup keys`. إذا كان لدى بعض العقد بالفعل فأضف --from-nodes</translation>
+    </message>
+    <message>
+        <source>The cluster password changes.</source>
+        <translation>تتغير كلمة مرور العنقود.</translation>
+    </message>
+    <message>
+        <source>These bundles have another cluster password than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept cluster-password. Otherwise, create the bundles again with the cluster&apos;s password.</source>
+        <translation>لهذه الرزم كلمة مرور عنقود تختلف عن ملفات أو رزم سابقة تخص: %1. إذا كنت تقصد ذلك فاطلب من مسؤوليها التثبيت مع --accept cluster-password. وإلا فأنشئ الرزم مجددًا بكلمة مرور العنقود.</translation>
+    </message>
+    <message>
+        <source>Change the cluster password, which needs a stop of all nodes?</source>
+        <translation>هل تُغيَّر كلمة مرور العنقود، وهو ما يتطلب إيقاف كل العقد؟</translation>
+    </message>
+    <message>
+        <source>The nodes have another cluster password than this computer, and keep theirs.</source>
+        <translation>لدى العقد كلمة مرور عنقود تختلف عمّا في هذا الحاسوب، وستحتفظ بها.</translation>
+    </message>
+    <message>
+        <source>%1 cannot encrypt on the nodes</source>
+        <translation>لا يستطيع %1 التشفير على العقد</translation>
+    </message>
+    <message>
+        <source>It offers the node&apos;s key, which the server refuses. To keep this driver, remove sslMode from the URL parameters.</source>
+        <translation>يقدّم مفتاح العقدة الذي يرفضه الخادم. للاحتفاظ بهذا المشغّل احذف sslMode من معاملات URL.</translation>
+    </message>
+    <message>
+        <source>This needs the keystore password.</source>
+        <translation>يحتاج هذا إلى كلمة مرور مخزن المفاتيح.</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s page shows the keystore password.</source>
+        <translation>تعرض صفحة Spark كلمة مرور مخزن المفاتيح.</translation>
+    </message>
+    <message>
+        <source>Unused servers answer without a sign-in.</source>
+        <translation>تستجيب خوادم غير مستخدمة دون تسجيل دخول.</translation>
+    </message>
+    <message>
+        <source>Hazelcast and Spark have no cluster password.</source>
+        <translation>ليس لدى Hazelcast وSpark كلمة مرور للعنقود.</translation>
+    </message>
+    <message>
+        <source>JMX is open to other hosts.</source>
+        <translation>JMX مفتوح للمضيفين الآخرين.</translation>
+    </message>
+    <message>
+        <source>Plain HTTP is open to other hosts.</source>
+        <translation>HTTP غير المشفّر مفتوح للمضيفين الآخرين.</translation>
+    </message>
+    <message>
+        <source>Other users of a host can read the logs and the data.</source>
+        <translation>يستطيع مستخدمو المضيف الآخرون قراءة السجلات والبيانات.</translation>
+    </message>
+    <message>
+        <source>A receiver that systemd starts loses events.</source>
+        <translation>المستقبِل الذي يشغّله systemd يفقد أحداثًا.</translation>
+    </message>
+    <message>
+        <source>The nodes have WSO2&apos;s published key.</source>
+        <translation>لدى العقد مفتاح WSO2 المنشور.</translation>
+    </message>
+    <message>
+        <source>The connection to MySQL is never encrypted.</source>
+        <translation>الاتصال بـ MySQL لا يُشفَّر أبدًا.</translation>
+    </message>
+    <message>
+        <source>The cluster lacks safe values that a new one has</source>
+        <translation>تنقص العنقودَ قيمٌ آمنة يملكها العنقود الجديد</translation>
+    </message>
+    <message>
+        <source>One full stop takes all of them. To enter them in the plan file, run `das-setup check --make-safe`.</source>
+        <translation>يكفي إيقاف كامل واحد لتطبيقها كلها. لإدخالها في ملف الخطة شغّل `das-setup check --make-safe`.</translation>
+    </message>
+    <message>
+        <source>Take all safe values</source>
+        <translation>طبّق كل القيم الآمنة</translation>
+    </message>
+    <message>
+        <source>Add https://</source>
+        <translation>أضف https://</translation>
+    </message>
+    <message>
+        <source>The Subversion password would be sent without encryption</source>
+        <translation>ستُرسل كلمة مرور Subversion دون تشفير</translation>
+    </message>
+    <message>
+        <source>Use an https URL, or agree to plain HTTP. In the plan file, that is deploymentSync/allowPlainHttp.</source>
+        <translation>استخدم عنوان https، أو وافق على HTTP غير المشفّر. وهو في ملف الخطة deploymentSync/allowPlainHttp.</translation>
+    </message>
+    <message>
+        <source>Send it over plain HTTP</source>
+        <translation>أرسلها عبر HTTP غير المشفّر</translation>
+    </message>
+    <message>
+        <source>%1 is too old for Connector/J 8. Without encryption, the nodes can use %2 and the URL parameters %3</source>
+        <translation>%1 أقدم من أن يعمل مع Connector/J 8. دون تشفير يمكن للعقد استخدام %2 ومعاملات URL التالية %3</translation>
+    </message>
+    <message>
+        <source>Not tested: the plan does not allow a password over plain HTTP</source>
+        <translation>لم يُختبر: لا تسمح الخطة بكلمة مرور عبر HTTP غير المشفّر</translation>
+    </message>
+    <message>
+        <source>Enter the cluster password</source>
+        <translation>أدخل كلمة مرور العنقود</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -15258,6 +15462,14 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Enter the password that the cluster has.</source>
         <translation>أدخل كلمة المرور الحالية للعنقود.</translation>
     </message>
+    <message>
+        <source>The cluster password is saved in the keyring.</source>
+        <translation>كلمة مرور العنقود محفوظة في حلقة المفاتيح.</translation>
+    </message>
+    <message>
+        <source>The cluster password is saved in %1.</source>
+        <translation>كلمة مرور العنقود محفوظة في %1.</translation>
+    </message>
 </context>
 <context>
     <name>das::HelpPanel</name>
@@ -16217,6 +16429,14 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Make it private</source>
         <translation>اجعله خاصًا</translation>
     </message>
+    <message>
+        <source>Cluster password</source>
+        <translation>كلمة مرور العنقود</translation>
+    </message>
+    <message>
+        <source>Enter the cluster password</source>
+        <translation>أدخل كلمة مرور العنقود</translation>
+    </message>
 </context>
 <context>
     <name>das::NodeActions</name>
@@ -16695,6 +16915,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to show it. To replace it, click Change on the Security page.</source>
         <translation>يعيّن كلمة مرور AdminUser في user-mgt.xml. اضغط Ctrl+E لإظهارها. لاستبدالها، انقر «تغيير» في صفحة الأمان.</translation>
     </message>
+    <message>
+        <source>The nodes need this password to join Hazelcast and Spark. Press Ctrl+E to show it.</source>
+        <translation>تحتاج العقد إلى كلمة المرور هذه للانضمام إلى Hazelcast وSpark. اضغط Ctrl+E لإظهارها.</translation>
+    </message>
 </context>
 <context>
     <name>das::PathList</name>
@@ -17011,6 +17235,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>لا تستخدم حزمة سبق تشغيلها: فستتشارك كل العقد معرّف العقدة الخاص بها. يمكنك التخطيط دون حزمة، لكن لا يمكنك إنشاء الرزم.</translation>
+    </message>
+    <message>
+        <source>Choose a deployment pattern</source>
+        <translation>اختر نمط نشر</translation>
+    </message>
+    <message>
+        <source>With this product, a pair counts active sessions twice in their chart. One receiver counts right, but has no failover; for that, choose Custom.</source>
+        <translation>مع هذا المنتج يعدّ الزوج الجلسات النشطة مرتين في مخططها. المستقبِل الواحد يعدّ عدًّا صحيحًا لكنه بلا تجاوز للفشل؛ لذلك اختر &quot;مخصص&quot;.</translation>
     </message>
 </context>
 <context>
@@ -17382,6 +17614,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Back up %1.</source>
         <translation>احفظ نسخة احتياطية من %1.</translation>
     </message>
+    <message>
+        <source>Back up %1 and %2.</source>
+        <translation>انسخ %1 و%2 احتياطيًا.</translation>
+    </message>
 </context>
 <context>
     <name>das::ReviewArea</name>
@@ -17553,6 +17789,14 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Enter the password that the keystore has now. The keystore is not changed, and the previous password is kept with today&apos;s date.</source>
         <translation>أدخل كلمة المرور الحالية لمخزن المفاتيح. لا يتغير مخزن المفاتيح، وتبقى كلمة المرور السابقة محفوظة بتاريخ اليوم.</translation>
     </message>
+    <message>
+        <source>Change the cluster password</source>
+        <translation>تغيير كلمة مرور العنقود</translation>
+    </message>
+    <message>
+        <source>The nodes get it with the next change, for which all of them must stop together. The previous password is kept with today&apos;s date.</source>
+        <translation>تحصل عليها العقد مع التغيير التالي، ويجب أن تتوقف كلها معًا من أجله. تُحفظ كلمة المرور السابقة مع تاريخ اليوم.</translation>
+    </message>
 </context>
 <context>
     <name>das::SecurityForm</name>
@@ -17573,16 +17817,24 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>كلمة مرور المسؤول(&amp;P)</translation>
     </message>
     <message>
-        <source>Keep the present password or key, or use your own keystore</source>
-        <translation>إبقاء كلمة المرور أو المفتاح الحاليين، أو استخدام مخزن مفاتيحك</translation>
-    </message>
-    <message>
         <source>Change...</source>
         <translation>تغيير...</translation>
     </message>
     <message>
         <source>Replaces the saved password. The previous one is kept.</source>
         <translation>يستبدل كلمة المرور المحفوظة. تبقى السابقة محفوظة.</translation>
+    </message>
+    <message>
+        <source>Your own keystore, the cluster password, and JMX or other ports</source>
+        <translation>مخزن مفاتيحك، وكلمة مرور العنقود، وJMX أو منافذ أخرى</translation>
+    </message>
+    <message>
+        <source>Cluster password</source>
+        <translation>كلمة مرور العنقود</translation>
+    </message>
+    <message>
+        <source>It is generated on the Review page.</source>
+        <translation>تُولَّد في صفحة المراجعة.</translation>
     </message>
 </context>
 <context>
@@ -18263,10 +18515,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>سيكون %1 مملوكًا للمستخدم root، لذا سيعمل الخادم بصفة root: اختر مستخدمًا آخر باستخدام --owner أو &quot;تشغيل الخوادم بصفة&quot;</translation>
     </message>
     <message>
-        <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan</source>
-        <translation>لن تغلق الوحدة %1 منافذ الأحداث أثناء بدء تشغيل الخادم بعد الآن: للإبقاء على ذلك، اضبط cluster.closeEventPorts في الخطة</translation>
-    </message>
-    <message>
         <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
         <translation>%1:%2 لا يستجيب (%3): تحقق من جدار الحماية ومن أن المضيف يعمل</translation>
     </message>
@@ -18409,6 +18657,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>this host does not have the address %1: correct the address of this node in the plan</source>
         <translation>ليس لهذا المضيف العنوان %1: صحّح عنوان هذه العقدة في الخطة</translation>
+    </message>
+    <message>
+        <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster/closeEventPorts in the plan</source>
+        <translation>لن يغلق %1 منافذ الأحداث أثناء بدء الخادم بعد الآن: للإبقاء على ذلك اضبط cluster/closeEventPorts في الخطة</translation>
     </message>
 </context>
 <context>
@@ -19072,6 +19324,50 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Spark&apos;s default codec fails if /tmp is mounted with noexec</source>
         <translation>يفشل برنامج الترميز الافتراضي في Spark إذا كان /tmp مركَّبًا بالخيار noexec</translation>
+    </message>
+    <message>
+        <source>H2O reads and writes files without a sign-in. Only deep learning needs it</source>
+        <translation>يقرأ H2O الملفات ويكتبها دون تسجيل دخول. ولا يحتاج إليه إلا التعلم العميق</translation>
+    </message>
+    <message>
+        <source>Hazelcast&apos;s HTTP and memcache interfaces have no sign-in</source>
+        <translation>واجهتا HTTP وmemcache في Hazelcast بلا تسجيل دخول</translation>
+    </message>
+    <message>
+        <source>Only nodes with this password can join the cluster</source>
+        <translation>لا تنضم إلى العنقود إلا العقد التي تملك كلمة المرور هذه</translation>
+    </message>
+    <message>
+        <source>Only nodes with this password can use Spark</source>
+        <translation>لا تستخدم Spark إلا العقد التي تملك كلمة المرور هذه</translation>
+    </message>
+    <message>
+        <source>Passwords from other hosts must not travel over plain HTTP</source>
+        <translation>يجب ألا تنتقل كلمات المرور من مضيفين آخرين عبر HTTP غير المشفّر</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s REST server runs programs without a sign-in</source>
+        <translation>يشغّل خادم REST في Spark البرامج دون تسجيل دخول</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s other pages answer only this host</source>
+        <translation>صفحات Spark الأخرى لا تستجيب إلا لهذا المضيف</translation>
+    </message>
+    <message>
+        <source>The cluster does not use remote JMX</source>
+        <translation>لا يستخدم العنقود JMX البعيد</translation>
+    </message>
+    <message>
+        <source>The cluster password, from which a new node gets its own</source>
+        <translation>كلمة مرور العنقود، ومنها تحصل العقدة الجديدة على كلماتها</translation>
+    </message>
+    <message>
+        <source>The page of Spark&apos;s application shows the keystore password to everyone</source>
+        <translation>تعرض صفحة تطبيق Spark كلمة مرور مخزن المفاتيح للجميع</translation>
+    </message>
+    <message>
+        <source>The page of Spark&apos;s master could end the application without a sign-in</source>
+        <translation>يمكن لصفحة Spark الرئيسية إنهاء التطبيق دون تسجيل دخول</translation>
     </message>
 </context>
 </TS>

@@ -2844,10 +2844,6 @@
         <translation>Sie muss mit http://, https:// oder svn:// beginnen.</translation>
     </message>
     <message>
-        <source>Add http://</source>
-        <translation>http:// hinzufügen</translation>
-    </message>
-    <message>
         <source>svn+ssh is not supported</source>
         <translation>svn+ssh wird nicht unterstützt</translation>
     </message>
@@ -6990,10 +6986,6 @@
         <translation>Der Plan enthält keinen Keystore, der erneuert werden könnte. Führen Sie `das-setup keys` ohne --renew aus oder tragen Sie den Keystore der Knoten als security/keystore ein</translation>
     </message>
     <message>
-        <source>Created a key pair, and entered its keystore in the plan. Keep the keystore private, and back it up.</source>
-        <translation>Ein Schlüsselpaar wurde erstellt und sein Keystore in den Plan eingetragen. Halten Sie den Keystore geheim und sichern Sie ihn.</translation>
-    </message>
-    <message>
         <source>Copied the keystore into the JKS format, and entered the copy in the plan.</source>
         <translation>Der Keystore wurde ins JKS-Format kopiert und die Kopie in den Plan eingetragen.</translation>
     </message>
@@ -7030,10 +7022,6 @@
         <translation>Erstellt das Schlüsselpaar des Clusters oder erneuert sein Zertifikat</translation>
     </message>
     <message>
-        <source>Creates a keystore and its certificate file beside the plan, and enters the keystore in the plan. Without a password for it, one is generated. If the plan has a keystore, its key is never replaced, but a PKCS12 file is copied into the JKS format. This command needs Java&apos;s keytool.</source>
-        <translation>Erstellt neben dem Plan einen Keystore samt Zertifikatsdatei und trägt den Keystore in den Plan ein. Ist kein Passwort dafür angegeben, wird eines generiert. Hat der Plan einen Keystore, wird dessen Schlüssel nie ersetzt; eine PKCS12-Datei wird jedoch ins JKS-Format kopiert. Dieser Befehl benötigt keytool von Java.</translation>
-    </message>
-    <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
         <translation>Die Knoten sind gestartet und lauschen auf allen Netzwerkschnittstellen. Melden Sie sich als admin an, mit admin.password aus der oben genannten Datei.</translation>
     </message>
@@ -7064,10 +7052,6 @@
     <message>
         <source>The cluster&apos;s key pair</source>
         <translation>Das Schlüsselpaar des Clusters</translation>
-    </message>
-    <message>
-        <source>The cluster&apos;s key pair is not created yet</source>
-        <translation>Das Schlüsselpaar des Clusters wurde noch nicht erstellt</translation>
     </message>
     <message>
         <source>proxyPort in catalina-server.xml and the host in the portal&apos;s designer.json are not changed; reset them if the node is no longer behind a load balancer</source>
@@ -7655,10 +7639,6 @@
     <message>
         <source>The contents of the keystore are not checked</source>
         <translation>Der Inhalt des Keystores wird nicht geprüft</translation>
-    </message>
-    <message>
-        <source>This needs the keystore password and Java&apos;s keytool.</source>
-        <translation>Dazu sind das Keystore-Passwort und keytool von Java nötig.</translation>
     </message>
     <message>
         <source>Enter the keystore password, which is called %1 in a secrets file</source>
@@ -8257,10 +8237,6 @@
         <translation>Fragt die Knoten nicht ab</translation>
     </message>
     <message>
-        <source>The plan&apos;s keystore does not exist. If the cluster is deployed, fetch it with --from-nodes. Otherwise, remove security/keystore from the plan to create a new key pair</source>
-        <translation>Der Keystore des Plans existiert nicht. Wenn der Cluster bereitgestellt ist, rufen Sie den Keystore mit --from-nodes ab. Entfernen Sie andernfalls security/keystore aus dem Plan, um ein neues Schlüsselpaar zu erstellen</translation>
-    </message>
-    <message>
         <source>Fetched the keystore from %1. Keep it private, and back it up.</source>
         <translation>Der Keystore wurde von %1 abgerufen. Halten Sie ihn geheim und sichern Sie ihn.</translation>
     </message>
@@ -8275,10 +8251,6 @@
     <message>
         <source>--user, --owner and --new-keys can only be used with --from-nodes</source>
         <translation>--user, --owner und --new-keys können nur mit --from-nodes verwendet werden</translation>
-    </message>
-    <message>
-        <source>Fetches the keystore and its password from a node over SSH, and saves both beside the plan</source>
-        <translation>Ruft den Keystore und sein Passwort über SSH von einem Knoten ab und speichert beide neben dem Plan</translation>
     </message>
     <message>
         <source>Sign in there, to see whether a node must be removed?</source>
@@ -11228,10 +11200,6 @@
         <translation>Gibt jedes Problem mit seinem Planschlüssel und seiner ID aus, darunter den Grund und die Abhilfe. Exit-Code 1: Ein Fehler wurde gefunden.</translation>
     </message>
     <message>
-        <source>It has the same defaults as a new cluster in the window, except for the key pair, which `das-setup keys` creates. Replace its addresses and hosts with your own.</source>
-        <translation>Er hat dieselben Standardwerte wie ein neuer Cluster im Fenster, bis auf das Schlüsselpaar, das `das-setup keys` erstellt. Ersetzen Sie seine Adressen und Hosts durch Ihre eigenen.</translation>
-    </message>
-    <message>
         <source>%1 and %2 have the same installation folder, or one is inside the other; choose another one</source>
         <translation>%1 und %2 haben denselben Installationsordner, oder einer liegt im anderen; wählen Sie einen anderen</translation>
     </message>
@@ -11597,18 +11565,6 @@
     <message>
         <source>Creates a new certificate for the same key, with the names of all nodes</source>
         <translation>Erstellt ein neues Zertifikat für denselben Schlüssel, mit den Namen aller Knoten</translation>
-    </message>
-    <message>
-        <source>The plan now records that the administrator&apos;s password exists. Give your colleagues this version, so that they get no second password.</source>
-        <translation>Der Plan vermerkt jetzt, dass das Administratorpasswort existiert. Geben Sie Ihren Kollegen diese Version, damit sie kein zweites Passwort erhalten.</translation>
-    </message>
-    <message>
-        <source>Set security/adminLoginExists in the plan, so that your colleagues get no second administrator&apos;s password. The plan could not be saved: %1</source>
-        <translation>Setzen Sie security/adminLoginExists im Plan, damit Ihre Kollegen kein zweites Administratorpasswort erhalten. Der Plan konnte nicht gespeichert werden: %1</translation>
-    </message>
-    <message>
-        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove security/adminLoginExists from it</source>
-        <translation>%1 fehlt, und der Cluster hat bereits eines. Fragen Sie die Person, die es erstellt hat, und verwenden Sie --secrets FILE oder %3, oder stellen Sie %2 wieder her. Wenn der Plan eine Kopie für einen neuen Cluster ist, entfernen Sie security/adminLoginExists daraus</translation>
     </message>
     <message numerus="yes">
         <source>%1  %n files</source>
@@ -13362,6 +13318,254 @@
         <source>%1 is not a number from %2 to %3</source>
         <translation>%1 ist keine Zahl von %2 bis %3</translation>
     </message>
+    <message>
+        <source>Send the Subversion password over plain HTTP, without encryption?</source>
+        <translation>Das Subversion-Passwort unverschlüsselt über HTTP senden?</translation>
+    </message>
+    <message>
+        <source>The answer could not be saved: %1</source>
+        <translation>Die Antwort konnte nicht gespeichert werden: %1</translation>
+    </message>
+    <message>
+        <source>The cluster password was saved in %1.</source>
+        <translation>Das Cluster-Passwort wurde in %1 gespeichert.</translation>
+    </message>
+    <message>
+        <source>Fetches the keystore, its password and the cluster password from a node over SSH, and saves them beside the plan</source>
+        <translation>Holt den Keystore, sein Passwort und das Cluster-Passwort per SSH von einem Knoten und speichert sie neben dem Plan</translation>
+    </message>
+    <message>
+        <source>The plan was changed. Its next deployment ends this:</source>
+        <translation>Der Plan wurde geändert. Seine nächste Bereitstellung behebt Folgendes:</translation>
+    </message>
+    <message>
+        <source>First enters in the plan the safe values that an older or imported cluster lacks</source>
+        <translation>Trägt zuerst die sicheren Werte in den Plan ein, die einem älteren oder importierten Cluster fehlen</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s keystore does not exist. If the cluster is deployed, fetch it with --from-nodes. Otherwise, set security/keystore to &quot;new&quot; to create a new key pair</source>
+        <translation>Der Keystore des Plans existiert nicht. Ist der Cluster bereitgestellt, holen Sie ihn mit --from-nodes. Setzen Sie andernfalls security/keystore auf &quot;new&quot;, um ein neues Schlüsselpaar zu erstellen</translation>
+    </message>
+    <message>
+        <source>Created a key pair, and entered its keystore in the plan. Keep %1 and %2 private, and back them up.</source>
+        <translation>Ein Schlüsselpaar wurde erstellt und sein Keystore in den Plan eingetragen. Halten Sie %1 und %2 geheim und sichern Sie beide.</translation>
+    </message>
+    <message>
+        <source>Run `das-setup keys` first, and use its files for each node. With --node, no key pair is created, because all nodes need the same one</source>
+        <translation>Führen Sie zuerst `das-setup keys` aus und verwenden Sie dessen Dateien für jeden Knoten. Mit --node wird kein Schlüsselpaar erstellt, weil alle Knoten dasselbe brauchen</translation>
+    </message>
+    <message>
+        <source>Creates a keystore, its signing key and the certificate file for clients beside the plan, and enters the keystore in the plan. The first `bundle` or `deploy` does that too. Without a password for it, one is generated. If the plan has a keystore, its key is never replaced, but a PKCS12 file is copied into the JKS format. That and the renewal of a self-signed certificate need Java&apos;s keytool.</source>
+        <translation>Erstellt neben dem Plan einen Keystore, seinen Signaturschlüssel und die Zertifikatsdatei für Clients und trägt den Keystore in den Plan ein. Das erste `bundle` oder `deploy` tut das auch. Fehlt ein Passwort dafür, wird eines erzeugt. Hat der Plan einen Keystore, wird dessen Schlüssel nie ersetzt, aber eine PKCS12-Datei wird ins JKS-Format kopiert. Dafür und zum Erneuern eines selbstsignierten Zertifikats wird Javas keytool gebraucht.</translation>
+    </message>
+    <message>
+        <source>It has the same defaults as a new cluster in the window. Replace its addresses and hosts with your own.</source>
+        <translation>Er hat dieselben Standardwerte wie ein neuer Cluster im Fenster. Ersetzen Sie seine Adressen und Hosts durch Ihre eigenen.</translation>
+    </message>
+    <message>
+        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove %4 from it</source>
+        <translation>%1 fehlt, und der Cluster hat bereits eines. Fragen Sie die Person, die es erstellt hat, und verwenden Sie --secrets FILE oder %3, oder stellen Sie %2 wieder her. Ist der Plan eine Kopie für einen neuen Cluster, entfernen Sie %4 daraus</translation>
+    </message>
+    <message>
+        <source>Set %1 in the plan, so that your colleagues get no second password. The plan could not be saved: %2</source>
+        <translation>Setzen Sie %1 im Plan, damit Ihre Kollegen kein zweites Passwort erhalten. Der Plan konnte nicht gespeichert werden: %2</translation>
+    </message>
+    <message>
+        <source>The plan now records which passwords exist. Give your colleagues this version, so that they get no second ones.</source>
+        <translation>Der Plan vermerkt jetzt, welche Passwörter existieren. Geben Sie Ihren Kollegen diese Version, damit sie keine zweiten erhalten.</translation>
+    </message>
+    <message>
+        <source>The certificate could not be created: %1</source>
+        <translation>Das Zertifikat konnte nicht erstellt werden: %1</translation>
+    </message>
+    <message>
+        <source>The signing key is damaged. Restore it from your backup</source>
+        <translation>Der Signaturschlüssel ist beschädigt. Stellen Sie ihn aus Ihrer Sicherung wieder her</translation>
+    </message>
+    <message>
+        <source>Admit only nodes with the cluster password</source>
+        <translation>Nur Knoten mit dem Cluster-Passwort zulassen</translation>
+    </message>
+    <message>
+        <source>Sets groupPassword in axis2.xml and spark.authenticate in spark-defaults.conf. Otherwise any host can join the cluster. All nodes must restart together.</source>
+        <translation>Setzt groupPassword in axis2.xml und spark.authenticate in spark-defaults.conf. Andernfalls kann jeder Host dem Cluster beitreten. Alle Knoten müssen gemeinsam neu starten.</translation>
+    </message>
+    <message>
+        <source>Cluster password</source>
+        <translation>Cluster-Passwort</translation>
+    </message>
+    <message>
+        <source>Close the page of Spark&apos;s application</source>
+        <translation>Die Seite der Spark-Anwendung schließen</translation>
+    </message>
+    <message>
+        <source>Sets spark.ui.enabled in spark-defaults.conf. The page has no sign-in, and shows the keystore password.</source>
+        <translation>Setzt spark.ui.enabled in spark-defaults.conf. Die Seite hat keine Anmeldung und zeigt das Keystore-Passwort.</translation>
+    </message>
+    <message>
+        <source>Closing of Spark&apos;s page</source>
+        <translation>Schließen der Spark-Seite</translation>
+    </message>
+    <message>
+        <source>Close the servers that the cluster does not use</source>
+        <translation>Die Server schließen, die der Cluster nicht nutzt</translation>
+    </message>
+    <message>
+        <source>Turns off Spark&apos;s REST server, and Hazelcast&apos;s HTTP and memcache interfaces. They have no sign-in.</source>
+        <translation>Schaltet den REST-Server von Spark sowie die HTTP- und Memcache-Schnittstellen von Hazelcast ab. Sie haben keine Anmeldung.</translation>
+    </message>
+    <message>
+        <source>Closing of unused servers</source>
+        <translation>Schließen ungenutzter Server</translation>
+    </message>
+    <message>
+        <source>Close remote JMX</source>
+        <translation>Entferntes JMX schließen</translation>
+    </message>
+    <message>
+        <source>Sets StartRMIServer in jmx.xml. Clear this box if your monitoring uses JMX.</source>
+        <translation>Setzt StartRMIServer in jmx.xml. Deaktivieren Sie dieses Kästchen, wenn Ihre Überwachung JMX nutzt.</translation>
+    </message>
+    <message>
+        <source>Closing of remote JMX</source>
+        <translation>Schließen von entferntem JMX</translation>
+    </message>
+    <message>
+        <source>Close plain HTTP to other hosts</source>
+        <translation>Unverschlüsseltes HTTP für andere Hosts schließen</translation>
+    </message>
+    <message>
+        <source>Sets the address of the HTTP connector in catalina-server.xml. Clear this box if a sender of events cannot use HTTPS.</source>
+        <translation>Setzt die Adresse des HTTP-Connectors in catalina-server.xml. Deaktivieren Sie dieses Kästchen, wenn ein Sender von Ereignissen kein HTTPS nutzen kann.</translation>
+    </message>
+    <message>
+        <source>Closing of plain HTTP</source>
+        <translation>Schließen von unverschlüsseltem HTTP</translation>
+    </message>
+    <message>
+        <source>Hide logs and data from other users of the hosts</source>
+        <translation>Logs und Daten vor anderen Benutzern der Hosts verbergen</translation>
+    </message>
+    <message>
+        <source>Starts the servers with the umask 027. A program that collects the logs must then be in the group of the server&apos;s user.</source>
+        <translation>Startet die Server mit der umask 027. Ein Programm, das die Logs einsammelt, muss dann in der Gruppe des Server-Benutzers sein.</translation>
+    </message>
+    <message>
+        <source>Private logs and data</source>
+        <translation>Private Logs und Daten</translation>
+    </message>
+    <message>
+        <source>%1 must have at least %2 characters</source>
+        <translation>%1 muss mindestens %2 Zeichen haben</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s key pair is not created yet. Open the Review page, or run `das-setup keys`. If some nodes have it already, add --from-nodes</source>
+        <translation>Das Schlüsselpaar des Clusters ist noch nicht erstellt. Öffnen Sie die Seite „Prüfen“ oder führen Sie `das-setup keys` aus. Haben einige Knoten es bereits, fügen Sie --from-nodes hinzu</translation>
+    </message>
+    <message>
+        <source>The cluster password changes.</source>
+        <translation>Das Cluster-Passwort ändert sich.</translation>
+    </message>
+    <message>
+        <source>These bundles have another cluster password than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept cluster-password. Otherwise, create the bundles again with the cluster&apos;s password.</source>
+        <translation>Diese Bundles haben ein anderes Cluster-Passwort als die Dateien oder die früheren Bundles von: %1. Ist das beabsichtigt, bitten Sie deren Administratoren, mit --accept cluster-password zu installieren. Erstellen Sie die Bundles andernfalls erneut mit dem Passwort des Clusters.</translation>
+    </message>
+    <message>
+        <source>Change the cluster password, which needs a stop of all nodes?</source>
+        <translation>Das Cluster-Passwort ändern, wofür alle Knoten stoppen müssen?</translation>
+    </message>
+    <message>
+        <source>The nodes have another cluster password than this computer, and keep theirs.</source>
+        <translation>Die Knoten haben ein anderes Cluster-Passwort als dieser Computer und behalten ihres.</translation>
+    </message>
+    <message>
+        <source>%1 cannot encrypt on the nodes</source>
+        <translation>%1 kann auf den Knoten nicht verschlüsseln</translation>
+    </message>
+    <message>
+        <source>It offers the node&apos;s key, which the server refuses. To keep this driver, remove sslMode from the URL parameters.</source>
+        <translation>Er bietet den Schlüssel des Knotens an, den der Server ablehnt. Um diesen Treiber zu behalten, entfernen Sie sslMode aus den URL-Parametern.</translation>
+    </message>
+    <message>
+        <source>This needs the keystore password.</source>
+        <translation>Dafür wird das Keystore-Passwort gebraucht.</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s page shows the keystore password.</source>
+        <translation>Die Spark-Seite zeigt das Keystore-Passwort.</translation>
+    </message>
+    <message>
+        <source>Unused servers answer without a sign-in.</source>
+        <translation>Ungenutzte Server antworten ohne Anmeldung.</translation>
+    </message>
+    <message>
+        <source>Hazelcast and Spark have no cluster password.</source>
+        <translation>Hazelcast und Spark haben kein Cluster-Passwort.</translation>
+    </message>
+    <message>
+        <source>JMX is open to other hosts.</source>
+        <translation>JMX ist für andere Hosts offen.</translation>
+    </message>
+    <message>
+        <source>Plain HTTP is open to other hosts.</source>
+        <translation>Unverschlüsseltes HTTP ist für andere Hosts offen.</translation>
+    </message>
+    <message>
+        <source>Other users of a host can read the logs and the data.</source>
+        <translation>Andere Benutzer eines Hosts können die Logs und die Daten lesen.</translation>
+    </message>
+    <message>
+        <source>A receiver that systemd starts loses events.</source>
+        <translation>Ein Empfänger, den systemd startet, verliert Ereignisse.</translation>
+    </message>
+    <message>
+        <source>The nodes have WSO2&apos;s published key.</source>
+        <translation>Die Knoten haben den veröffentlichten Schlüssel von WSO2.</translation>
+    </message>
+    <message>
+        <source>The connection to MySQL is never encrypted.</source>
+        <translation>Die Verbindung zu MySQL wird nie verschlüsselt.</translation>
+    </message>
+    <message>
+        <source>The cluster lacks safe values that a new one has</source>
+        <translation>Dem Cluster fehlen sichere Werte, die ein neuer hat</translation>
+    </message>
+    <message>
+        <source>One full stop takes all of them. To enter them in the plan file, run `das-setup check --make-safe`.</source>
+        <translation>Ein einziger vollständiger Stopp übernimmt alle. Um sie in die Plandatei einzutragen, führen Sie `das-setup check --make-safe` aus.</translation>
+    </message>
+    <message>
+        <source>Take all safe values</source>
+        <translation>Alle sicheren Werte übernehmen</translation>
+    </message>
+    <message>
+        <source>Add https://</source>
+        <translation>https:// hinzufügen</translation>
+    </message>
+    <message>
+        <source>The Subversion password would be sent without encryption</source>
+        <translation>Das Subversion-Passwort würde unverschlüsselt gesendet</translation>
+    </message>
+    <message>
+        <source>Use an https URL, or agree to plain HTTP. In the plan file, that is deploymentSync/allowPlainHttp.</source>
+        <translation>Verwenden Sie eine https-URL oder stimmen Sie unverschlüsseltem HTTP zu. In der Plandatei ist das deploymentSync/allowPlainHttp.</translation>
+    </message>
+    <message>
+        <source>Send it over plain HTTP</source>
+        <translation>Unverschlüsselt über HTTP senden</translation>
+    </message>
+    <message>
+        <source>%1 is too old for Connector/J 8. Without encryption, the nodes can use %2 and the URL parameters %3</source>
+        <translation>%1 ist zu alt für Connector/J 8. Ohne Verschlüsselung können die Knoten %2 und die URL-Parameter %3 verwenden</translation>
+    </message>
+    <message>
+        <source>Not tested: the plan does not allow a password over plain HTTP</source>
+        <translation>Nicht getestet: Der Plan erlaubt kein Passwort über unverschlüsseltes HTTP</translation>
+    </message>
+    <message>
+        <source>Enter the cluster password</source>
+        <translation>Geben Sie das Cluster-Passwort ein</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14962,6 +15166,14 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <source>Enter the password that the cluster has.</source>
         <translation>Geben Sie das aktuelle Passwort des Clusters ein.</translation>
     </message>
+    <message>
+        <source>The cluster password is saved in the keyring.</source>
+        <translation>Das Cluster-Passwort ist im Schlüsselbund gespeichert.</translation>
+    </message>
+    <message>
+        <source>The cluster password is saved in %1.</source>
+        <translation>Das Cluster-Passwort ist in %1 gespeichert.</translation>
+    </message>
 </context>
 <context>
     <name>das::HelpPanel</name>
@@ -15841,6 +16053,14 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <source>Make it private</source>
         <translation>Zugriff beschränken</translation>
     </message>
+    <message>
+        <source>Cluster password</source>
+        <translation>Cluster-Passwort</translation>
+    </message>
+    <message>
+        <source>Enter the cluster password</source>
+        <translation>Geben Sie das Cluster-Passwort ein</translation>
+    </message>
 </context>
 <context>
     <name>das::NodeActions</name>
@@ -16283,6 +16503,10 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <source>Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to show it. To replace it, click Change on the Security page.</source>
         <translation>Setzt das Passwort von AdminUser in user-mgt.xml. Drücken Sie Strg+E, um es anzuzeigen. Um es zu ersetzen, klicken Sie auf der Seite „Sicherheit“ auf „Ändern“.</translation>
     </message>
+    <message>
+        <source>The nodes need this password to join Hazelcast and Spark. Press Ctrl+E to show it.</source>
+        <translation>Die Knoten brauchen dieses Passwort, um Hazelcast und Spark beizutreten. Drücken Sie Strg+E, um es anzuzeigen.</translation>
+    </message>
 </context>
 <context>
     <name>das::PathList</name>
@@ -16587,6 +16811,14 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     <message>
         <source>Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>Verwenden Sie kein Paket, das bereits gestartet wurde: Alle Knoten hätten dann dessen Knoten-ID. Ohne Paket können Sie planen, aber keine Bundles erstellen.</translation>
+    </message>
+    <message>
+        <source>Choose a deployment pattern</source>
+        <translation>Wählen Sie ein Bereitstellungsmuster</translation>
+    </message>
+    <message>
+        <source>With this product, a pair counts active sessions twice in their chart. One receiver counts right, but has no failover; for that, choose Custom.</source>
+        <translation>Bei diesem Produkt zählt ein Paar aktive Sitzungen in deren Diagramm doppelt. Ein einzelner Empfänger zählt richtig, hat aber kein Failover; wählen Sie dafür „Benutzerdefiniert“.</translation>
     </message>
 </context>
 <context>
@@ -16918,6 +17150,10 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <source>Back up %1.</source>
         <translation>Sichern Sie %1.</translation>
     </message>
+    <message>
+        <source>Back up %1 and %2.</source>
+        <translation>Sichern Sie %1 und %2.</translation>
+    </message>
 </context>
 <context>
     <name>das::ReviewArea</name>
@@ -17081,6 +17317,14 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <source>Enter the password that the keystore has now. The keystore is not changed, and the previous password is kept with today&apos;s date.</source>
         <translation>Geben Sie das aktuelle Passwort des Keystores ein. Der Keystore wird nicht geändert, und das vorherige Passwort bleibt mit dem heutigen Datum erhalten.</translation>
     </message>
+    <message>
+        <source>Change the cluster password</source>
+        <translation>Cluster-Passwort ändern</translation>
+    </message>
+    <message>
+        <source>The nodes get it with the next change, for which all of them must stop together. The previous password is kept with today&apos;s date.</source>
+        <translation>Die Knoten erhalten es mit der nächsten Änderung, für die alle gemeinsam stoppen müssen. Das bisherige Passwort wird mit dem heutigen Datum aufbewahrt.</translation>
+    </message>
 </context>
 <context>
     <name>das::SecurityForm</name>
@@ -17101,16 +17345,24 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <translation>Administrator&amp;passwort</translation>
     </message>
     <message>
-        <source>Keep the present password or key, or use your own keystore</source>
-        <translation>Bisheriges Passwort oder bisherigen Schlüssel behalten, eigenen Keystore verwenden</translation>
-    </message>
-    <message>
         <source>Change...</source>
         <translation>Ändern...</translation>
     </message>
     <message>
         <source>Replaces the saved password. The previous one is kept.</source>
         <translation>Ersetzt das gespeicherte Passwort. Das vorherige bleibt erhalten.</translation>
+    </message>
+    <message>
+        <source>Your own keystore, the cluster password, and JMX or other ports</source>
+        <translation>Eigener Keystore, Cluster-Passwort sowie JMX und andere Ports</translation>
+    </message>
+    <message>
+        <source>Cluster password</source>
+        <translation>Cluster-Passwort</translation>
+    </message>
+    <message>
+        <source>It is generated on the Review page.</source>
+        <translation>Es wird auf der Seite „Prüfen“ erzeugt.</translation>
     </message>
 </context>
 <context>
@@ -17763,10 +18015,6 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <translation>%1 wird root gehören, daher wird der Server als root laufen: Wählen Sie mit --owner oder mit „Server ausführen als“ einen anderen Benutzer</translation>
     </message>
     <message>
-        <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan</source>
-        <translation>%1 wird die Ereignis-Ports nicht mehr schließen, während der Server startet: Um das beizubehalten, setzen Sie cluster.closeEventPorts im Plan</translation>
-    </message>
-    <message>
         <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
         <translation>%1:%2 antwortet nicht (%3): Prüfen Sie die Firewall und ob der Host läuft</translation>
     </message>
@@ -17909,6 +18157,10 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     <message>
         <source>this host does not have the address %1: correct the address of this node in the plan</source>
         <translation>Dieser Host hat nicht die Adresse %1: Korrigieren Sie die Adresse dieses Knotens im Plan</translation>
+    </message>
+    <message>
+        <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster/closeEventPorts in the plan</source>
+        <translation>%1 schließt die Ereignisports beim Start des Servers nicht mehr: Um das beizubehalten, setzen Sie cluster/closeEventPorts im Plan</translation>
     </message>
 </context>
 <context>
@@ -18572,6 +18824,50 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     <message>
         <source>Spark&apos;s default codec fails if /tmp is mounted with noexec</source>
         <translation>Der Standardcodec von Spark schlägt fehl, wenn /tmp mit noexec eingehängt ist</translation>
+    </message>
+    <message>
+        <source>H2O reads and writes files without a sign-in. Only deep learning needs it</source>
+        <translation>H2O liest und schreibt Dateien ohne Anmeldung. Nur Deep Learning braucht es</translation>
+    </message>
+    <message>
+        <source>Hazelcast&apos;s HTTP and memcache interfaces have no sign-in</source>
+        <translation>Die HTTP- und Memcache-Schnittstellen von Hazelcast haben keine Anmeldung</translation>
+    </message>
+    <message>
+        <source>Only nodes with this password can join the cluster</source>
+        <translation>Nur Knoten mit diesem Passwort können dem Cluster beitreten</translation>
+    </message>
+    <message>
+        <source>Only nodes with this password can use Spark</source>
+        <translation>Nur Knoten mit diesem Passwort können Spark nutzen</translation>
+    </message>
+    <message>
+        <source>Passwords from other hosts must not travel over plain HTTP</source>
+        <translation>Passwörter von anderen Hosts dürfen nicht über unverschlüsseltes HTTP gehen</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s REST server runs programs without a sign-in</source>
+        <translation>Der REST-Server von Spark führt Programme ohne Anmeldung aus</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s other pages answer only this host</source>
+        <translation>Die anderen Spark-Seiten antworten nur diesem Host</translation>
+    </message>
+    <message>
+        <source>The cluster does not use remote JMX</source>
+        <translation>Der Cluster nutzt kein entferntes JMX</translation>
+    </message>
+    <message>
+        <source>The cluster password, from which a new node gets its own</source>
+        <translation>Das Cluster-Passwort, aus dem ein neuer Knoten seine eigenen erhält</translation>
+    </message>
+    <message>
+        <source>The page of Spark&apos;s application shows the keystore password to everyone</source>
+        <translation>Die Seite der Spark-Anwendung zeigt jedem das Keystore-Passwort</translation>
+    </message>
+    <message>
+        <source>The page of Spark&apos;s master could end the application without a sign-in</source>
+        <translation>Die Seite des Spark-Masters könnte die Anwendung ohne Anmeldung beenden</translation>
     </message>
 </context>
 </TS>

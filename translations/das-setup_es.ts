@@ -2844,10 +2844,6 @@
         <translation>Debe empezar por http://, https:// o svn://.</translation>
     </message>
     <message>
-        <source>Add http://</source>
-        <translation>Agregar http://</translation>
-    </message>
-    <message>
         <source>svn+ssh is not supported</source>
         <translation>svn+ssh no se admite</translation>
     </message>
@@ -6990,10 +6986,6 @@
         <translation>El plan no tiene ningún keystore que renovar. Ejecute `das-setup keys` sin --renew o introduzca el keystore de los nodos en security/keystore</translation>
     </message>
     <message>
-        <source>Created a key pair, and entered its keystore in the plan. Keep the keystore private, and back it up.</source>
-        <translation>Se creó un par de claves y su keystore se agregó al plan. Mantenga el keystore en privado y haga una copia de seguridad.</translation>
-    </message>
-    <message>
         <source>Copied the keystore into the JKS format, and entered the copy in the plan.</source>
         <translation>El keystore se copió al formato JKS y la copia se agregó al plan.</translation>
     </message>
@@ -7030,10 +7022,6 @@
         <translation>Crea el par de claves del clúster o renueva su certificado</translation>
     </message>
     <message>
-        <source>Creates a keystore and its certificate file beside the plan, and enters the keystore in the plan. Without a password for it, one is generated. If the plan has a keystore, its key is never replaced, but a PKCS12 file is copied into the JKS format. This command needs Java&apos;s keytool.</source>
-        <translation>Crea un keystore y su archivo de certificado junto al plan, y agrega el keystore al plan. Si no tiene contraseña, se genera una. Si el plan ya tiene un keystore, su clave nunca se reemplaza, pero un archivo PKCS12 se copia al formato JKS. Este comando necesita keytool de Java.</translation>
-    </message>
-    <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
         <translation>Los nodos se iniciaron y escuchan en todas las interfaces de red. Inicie sesión como admin, con admin.password del archivo indicado arriba.</translation>
     </message>
@@ -7064,10 +7052,6 @@
     <message>
         <source>The cluster&apos;s key pair</source>
         <translation>El par de claves del clúster</translation>
-    </message>
-    <message>
-        <source>The cluster&apos;s key pair is not created yet</source>
-        <translation>Aún no se ha creado el par de claves del clúster</translation>
     </message>
     <message>
         <source>proxyPort in catalina-server.xml and the host in the portal&apos;s designer.json are not changed; reset them if the node is no longer behind a load balancer</source>
@@ -7655,10 +7639,6 @@
     <message>
         <source>The contents of the keystore are not checked</source>
         <translation>No se ha comprobado el contenido del keystore</translation>
-    </message>
-    <message>
-        <source>This needs the keystore password and Java&apos;s keytool.</source>
-        <translation>Para ello se necesitan la contraseña del keystore y keytool de Java.</translation>
     </message>
     <message>
         <source>Enter the keystore password, which is called %1 in a secrets file</source>
@@ -8257,10 +8237,6 @@
         <translation>No consulta los nodos</translation>
     </message>
     <message>
-        <source>The plan&apos;s keystore does not exist. If the cluster is deployed, fetch it with --from-nodes. Otherwise, remove security/keystore from the plan to create a new key pair</source>
-        <translation>El keystore del plan no existe. Si el clúster está desplegado, obtenga el keystore con --from-nodes. De lo contrario, quite security/keystore del plan para crear un nuevo par de claves</translation>
-    </message>
-    <message>
         <source>Fetched the keystore from %1. Keep it private, and back it up.</source>
         <translation>Se obtuvo el keystore de %1. Manténgalo en privado y haga una copia de seguridad.</translation>
     </message>
@@ -8275,10 +8251,6 @@
     <message>
         <source>--user, --owner and --new-keys can only be used with --from-nodes</source>
         <translation>--user, --owner y --new-keys solo se pueden usar con --from-nodes</translation>
-    </message>
-    <message>
-        <source>Fetches the keystore and its password from a node over SSH, and saves both beside the plan</source>
-        <translation>Obtiene el keystore y su contraseña de un nodo por SSH y guarda ambos junto al plan</translation>
     </message>
     <message>
         <source>Sign in there, to see whether a node must be removed?</source>
@@ -11228,10 +11200,6 @@
         <translation>Muestra cada problema con su clave del plan y su ID, y debajo su motivo y su solución. Código de salida 1: se encontró un error.</translation>
     </message>
     <message>
-        <source>It has the same defaults as a new cluster in the window, except for the key pair, which `das-setup keys` creates. Replace its addresses and hosts with your own.</source>
-        <translation>Tiene los mismos valores predeterminados que un clúster nuevo en la ventana, salvo el par de claves, que se crea con `das-setup keys`. Reemplace sus direcciones y hosts por los suyos.</translation>
-    </message>
-    <message>
         <source>%1 and %2 have the same installation folder, or one is inside the other; choose another one</source>
         <translation>%1 y %2 tienen la misma carpeta de instalación, o una está dentro de la otra; elija otra</translation>
     </message>
@@ -11597,18 +11565,6 @@
     <message>
         <source>Creates a new certificate for the same key, with the names of all nodes</source>
         <translation>Crea un nuevo certificado para la misma clave, con los nombres de todos los nodos</translation>
-    </message>
-    <message>
-        <source>The plan now records that the administrator&apos;s password exists. Give your colleagues this version, so that they get no second password.</source>
-        <translation>El plan ahora registra que la contraseña del administrador existe. Entregue esta versión a sus colegas para que no reciban una segunda contraseña.</translation>
-    </message>
-    <message>
-        <source>Set security/adminLoginExists in the plan, so that your colleagues get no second administrator&apos;s password. The plan could not be saved: %1</source>
-        <translation>Establezca security/adminLoginExists en el plan para que sus colegas no reciban una segunda contraseña del administrador. No se pudo guardar el plan: %1</translation>
-    </message>
-    <message>
-        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove security/adminLoginExists from it</source>
-        <translation>Falta %1, y el clúster ya tiene una. Pídala a quien la haya creado y use --secrets FILE o %3, o restaure %2. Si el plan es una copia para un clúster nuevo, quite de él security/adminLoginExists</translation>
     </message>
     <message numerus="yes">
         <source>%1  %n files</source>
@@ -13362,6 +13318,254 @@
         <source>%1 is not a number from %2 to %3</source>
         <translation>%1 no es un número de %2 a %3</translation>
     </message>
+    <message>
+        <source>Send the Subversion password over plain HTTP, without encryption?</source>
+        <translation>¿Enviar la contraseña de Subversion por HTTP, sin cifrado?</translation>
+    </message>
+    <message>
+        <source>The answer could not be saved: %1</source>
+        <translation>No se pudo guardar la respuesta: %1</translation>
+    </message>
+    <message>
+        <source>The cluster password was saved in %1.</source>
+        <translation>La contraseña del clúster se guardó en %1.</translation>
+    </message>
+    <message>
+        <source>Fetches the keystore, its password and the cluster password from a node over SSH, and saves them beside the plan</source>
+        <translation>Obtiene de un nodo, por SSH, el keystore, su contraseña y la contraseña del clúster, y los guarda junto al plan</translation>
+    </message>
+    <message>
+        <source>The plan was changed. Its next deployment ends this:</source>
+        <translation>Se cambió el plan. Su próximo despliegue corrige esto:</translation>
+    </message>
+    <message>
+        <source>First enters in the plan the safe values that an older or imported cluster lacks</source>
+        <translation>Primero introduce en el plan los valores seguros que le faltan a un clúster antiguo o importado</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s keystore does not exist. If the cluster is deployed, fetch it with --from-nodes. Otherwise, set security/keystore to &quot;new&quot; to create a new key pair</source>
+        <translation>El keystore del plan no existe. Si el clúster está desplegado, obténgalo con --from-nodes. Si no, ponga security/keystore en &quot;new&quot; para crear un par de claves nuevo</translation>
+    </message>
+    <message>
+        <source>Created a key pair, and entered its keystore in the plan. Keep %1 and %2 private, and back them up.</source>
+        <translation>Se creó un par de claves y su keystore se introdujo en el plan. Mantenga %1 y %2 en privado y haga una copia de seguridad.</translation>
+    </message>
+    <message>
+        <source>Run `das-setup keys` first, and use its files for each node. With --node, no key pair is created, because all nodes need the same one</source>
+        <translation>Ejecute primero `das-setup keys` y use sus archivos para cada nodo. Con --node no se crea ningún par de claves, porque todos los nodos necesitan el mismo</translation>
+    </message>
+    <message>
+        <source>Creates a keystore, its signing key and the certificate file for clients beside the plan, and enters the keystore in the plan. The first `bundle` or `deploy` does that too. Without a password for it, one is generated. If the plan has a keystore, its key is never replaced, but a PKCS12 file is copied into the JKS format. That and the renewal of a self-signed certificate need Java&apos;s keytool.</source>
+        <translation>Crea junto al plan un keystore, su clave de firma y el archivo de certificado para los clientes, e introduce el keystore en el plan. El primer `bundle` o `deploy` también lo hace. Si no hay contraseña para él, se genera una. Si el plan tiene un keystore, su clave nunca se reemplaza, pero un archivo PKCS12 se copia al formato JKS. Eso y la renovación de un certificado autofirmado necesitan el keytool de Java.</translation>
+    </message>
+    <message>
+        <source>It has the same defaults as a new cluster in the window. Replace its addresses and hosts with your own.</source>
+        <translation>Tiene los mismos valores predeterminados que un clúster nuevo en la ventana. Reemplace sus direcciones y hosts por los suyos.</translation>
+    </message>
+    <message>
+        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove %4 from it</source>
+        <translation>Falta %1, y el clúster ya tiene una. Pregunte a quien la creó y use --secrets FILE o %3, o restaure %2. Si el plan es una copia para un clúster nuevo, quite %4 de él</translation>
+    </message>
+    <message>
+        <source>Set %1 in the plan, so that your colleagues get no second password. The plan could not be saved: %2</source>
+        <translation>Defina %1 en el plan para que sus colegas no reciban una segunda contraseña. No se pudo guardar el plan: %2</translation>
+    </message>
+    <message>
+        <source>The plan now records which passwords exist. Give your colleagues this version, so that they get no second ones.</source>
+        <translation>El plan registra ahora qué contraseñas existen. Dé esta versión a sus colegas para que no reciban otras.</translation>
+    </message>
+    <message>
+        <source>The certificate could not be created: %1</source>
+        <translation>No se pudo crear el certificado: %1</translation>
+    </message>
+    <message>
+        <source>The signing key is damaged. Restore it from your backup</source>
+        <translation>La clave de firma está dañada. Restáurela desde su copia de seguridad</translation>
+    </message>
+    <message>
+        <source>Admit only nodes with the cluster password</source>
+        <translation>Admitir solo nodos con la contraseña del clúster</translation>
+    </message>
+    <message>
+        <source>Sets groupPassword in axis2.xml and spark.authenticate in spark-defaults.conf. Otherwise any host can join the cluster. All nodes must restart together.</source>
+        <translation>Define groupPassword en axis2.xml y spark.authenticate en spark-defaults.conf. Si no, cualquier host puede unirse al clúster. Todos los nodos deben reiniciarse juntos.</translation>
+    </message>
+    <message>
+        <source>Cluster password</source>
+        <translation>Contraseña del clúster</translation>
+    </message>
+    <message>
+        <source>Close the page of Spark&apos;s application</source>
+        <translation>Cerrar la página de la aplicación de Spark</translation>
+    </message>
+    <message>
+        <source>Sets spark.ui.enabled in spark-defaults.conf. The page has no sign-in, and shows the keystore password.</source>
+        <translation>Define spark.ui.enabled en spark-defaults.conf. La página no tiene inicio de sesión y muestra la contraseña del keystore.</translation>
+    </message>
+    <message>
+        <source>Closing of Spark&apos;s page</source>
+        <translation>Cierre de la página de Spark</translation>
+    </message>
+    <message>
+        <source>Close the servers that the cluster does not use</source>
+        <translation>Cerrar los servidores que el clúster no usa</translation>
+    </message>
+    <message>
+        <source>Turns off Spark&apos;s REST server, and Hazelcast&apos;s HTTP and memcache interfaces. They have no sign-in.</source>
+        <translation>Desactiva el servidor REST de Spark y las interfaces HTTP y memcache de Hazelcast. No tienen inicio de sesión.</translation>
+    </message>
+    <message>
+        <source>Closing of unused servers</source>
+        <translation>Cierre de servidores sin uso</translation>
+    </message>
+    <message>
+        <source>Close remote JMX</source>
+        <translation>Cerrar el JMX remoto</translation>
+    </message>
+    <message>
+        <source>Sets StartRMIServer in jmx.xml. Clear this box if your monitoring uses JMX.</source>
+        <translation>Define StartRMIServer en jmx.xml. Desmarque esta casilla si su monitorización usa JMX.</translation>
+    </message>
+    <message>
+        <source>Closing of remote JMX</source>
+        <translation>Cierre del JMX remoto</translation>
+    </message>
+    <message>
+        <source>Close plain HTTP to other hosts</source>
+        <translation>Cerrar el HTTP sin cifrar a otros hosts</translation>
+    </message>
+    <message>
+        <source>Sets the address of the HTTP connector in catalina-server.xml. Clear this box if a sender of events cannot use HTTPS.</source>
+        <translation>Define la dirección del conector HTTP en catalina-server.xml. Desmarque esta casilla si un emisor de eventos no puede usar HTTPS.</translation>
+    </message>
+    <message>
+        <source>Closing of plain HTTP</source>
+        <translation>Cierre del HTTP sin cifrar</translation>
+    </message>
+    <message>
+        <source>Hide logs and data from other users of the hosts</source>
+        <translation>Ocultar registros y datos a otros usuarios de los hosts</translation>
+    </message>
+    <message>
+        <source>Starts the servers with the umask 027. A program that collects the logs must then be in the group of the server&apos;s user.</source>
+        <translation>Inicia los servidores con la umask 027. Un programa que recoja los registros debe estar entonces en el grupo del usuario del servidor.</translation>
+    </message>
+    <message>
+        <source>Private logs and data</source>
+        <translation>Registros y datos privados</translation>
+    </message>
+    <message>
+        <source>%1 must have at least %2 characters</source>
+        <translation>%1 debe tener al menos %2 caracteres</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s key pair is not created yet. Open the Review page, or run `das-setup keys`. If some nodes have it already, add --from-nodes</source>
+        <translation>El par de claves del clúster aún no se ha creado. Abra la página Revisar o ejecute `das-setup keys`. Si algunos nodos ya lo tienen, añada --from-nodes</translation>
+    </message>
+    <message>
+        <source>The cluster password changes.</source>
+        <translation>La contraseña del clúster cambia.</translation>
+    </message>
+    <message>
+        <source>These bundles have another cluster password than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept cluster-password. Otherwise, create the bundles again with the cluster&apos;s password.</source>
+        <translation>Estos paquetes tienen otra contraseña del clúster que los archivos o los paquetes anteriores de: %1. Si es lo que quiere, pida a sus administradores que instalen con --accept cluster-password. Si no, vuelva a crear los paquetes con la contraseña del clúster.</translation>
+    </message>
+    <message>
+        <source>Change the cluster password, which needs a stop of all nodes?</source>
+        <translation>¿Cambiar la contraseña del clúster, lo que exige detener todos los nodos?</translation>
+    </message>
+    <message>
+        <source>The nodes have another cluster password than this computer, and keep theirs.</source>
+        <translation>Los nodos tienen otra contraseña del clúster que este equipo, y conservan la suya.</translation>
+    </message>
+    <message>
+        <source>%1 cannot encrypt on the nodes</source>
+        <translation>%1 no puede cifrar en los nodos</translation>
+    </message>
+    <message>
+        <source>It offers the node&apos;s key, which the server refuses. To keep this driver, remove sslMode from the URL parameters.</source>
+        <translation>Ofrece la clave del nodo, que el servidor rechaza. Para conservar este controlador, quite sslMode de los parámetros de la URL.</translation>
+    </message>
+    <message>
+        <source>This needs the keystore password.</source>
+        <translation>Esto necesita la contraseña del keystore.</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s page shows the keystore password.</source>
+        <translation>La página de Spark muestra la contraseña del keystore.</translation>
+    </message>
+    <message>
+        <source>Unused servers answer without a sign-in.</source>
+        <translation>Hay servidores sin uso que responden sin inicio de sesión.</translation>
+    </message>
+    <message>
+        <source>Hazelcast and Spark have no cluster password.</source>
+        <translation>Hazelcast y Spark no tienen contraseña del clúster.</translation>
+    </message>
+    <message>
+        <source>JMX is open to other hosts.</source>
+        <translation>JMX está abierto a otros hosts.</translation>
+    </message>
+    <message>
+        <source>Plain HTTP is open to other hosts.</source>
+        <translation>El HTTP sin cifrar está abierto a otros hosts.</translation>
+    </message>
+    <message>
+        <source>Other users of a host can read the logs and the data.</source>
+        <translation>Otros usuarios de un host pueden leer los registros y los datos.</translation>
+    </message>
+    <message>
+        <source>A receiver that systemd starts loses events.</source>
+        <translation>Un receptor que inicia systemd pierde eventos.</translation>
+    </message>
+    <message>
+        <source>The nodes have WSO2&apos;s published key.</source>
+        <translation>Los nodos tienen la clave publicada de WSO2.</translation>
+    </message>
+    <message>
+        <source>The connection to MySQL is never encrypted.</source>
+        <translation>La conexión con MySQL nunca se cifra.</translation>
+    </message>
+    <message>
+        <source>The cluster lacks safe values that a new one has</source>
+        <translation>Al clúster le faltan valores seguros que tiene uno nuevo</translation>
+    </message>
+    <message>
+        <source>One full stop takes all of them. To enter them in the plan file, run `das-setup check --make-safe`.</source>
+        <translation>Una sola parada total los aplica todos. Para introducirlos en el archivo del plan, ejecute `das-setup check --make-safe`.</translation>
+    </message>
+    <message>
+        <source>Take all safe values</source>
+        <translation>Aplicar todos los valores seguros</translation>
+    </message>
+    <message>
+        <source>Add https://</source>
+        <translation>Añadir https://</translation>
+    </message>
+    <message>
+        <source>The Subversion password would be sent without encryption</source>
+        <translation>La contraseña de Subversion se enviaría sin cifrar</translation>
+    </message>
+    <message>
+        <source>Use an https URL, or agree to plain HTTP. In the plan file, that is deploymentSync/allowPlainHttp.</source>
+        <translation>Use una URL https o acepte el HTTP sin cifrar. En el archivo del plan, eso es deploymentSync/allowPlainHttp.</translation>
+    </message>
+    <message>
+        <source>Send it over plain HTTP</source>
+        <translation>Enviarla por HTTP sin cifrar</translation>
+    </message>
+    <message>
+        <source>%1 is too old for Connector/J 8. Without encryption, the nodes can use %2 and the URL parameters %3</source>
+        <translation>%1 es demasiado antiguo para Connector/J 8. Sin cifrado, los nodos pueden usar %2 y los parámetros de URL %3</translation>
+    </message>
+    <message>
+        <source>Not tested: the plan does not allow a password over plain HTTP</source>
+        <translation>No probado: el plan no permite una contraseña por HTTP sin cifrar</translation>
+    </message>
+    <message>
+        <source>Enter the cluster password</source>
+        <translation>Introduzca la contraseña del clúster</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14962,6 +15166,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <source>Enter the password that the cluster has.</source>
         <translation>Introduzca la contraseña que tiene el clúster.</translation>
     </message>
+    <message>
+        <source>The cluster password is saved in the keyring.</source>
+        <translation>La contraseña del clúster está guardada en el llavero.</translation>
+    </message>
+    <message>
+        <source>The cluster password is saved in %1.</source>
+        <translation>La contraseña del clúster está guardada en %1.</translation>
+    </message>
 </context>
 <context>
     <name>das::HelpPanel</name>
@@ -15841,6 +16053,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <source>Make it private</source>
         <translation>Hacerlo privado</translation>
     </message>
+    <message>
+        <source>Cluster password</source>
+        <translation>Contraseña del clúster</translation>
+    </message>
+    <message>
+        <source>Enter the cluster password</source>
+        <translation>Introduzca la contraseña del clúster</translation>
+    </message>
 </context>
 <context>
     <name>das::NodeActions</name>
@@ -16283,6 +16503,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <source>Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to show it. To replace it, click Change on the Security page.</source>
         <translation>Establece la contraseña de AdminUser en user-mgt.xml. Pulse Ctrl+E para mostrarla. Para reemplazarla, haga clic en «Cambiar» en la página Seguridad.</translation>
     </message>
+    <message>
+        <source>The nodes need this password to join Hazelcast and Spark. Press Ctrl+E to show it.</source>
+        <translation>Los nodos necesitan esta contraseña para unirse a Hazelcast y Spark. Pulse Ctrl+E para mostrarla.</translation>
+    </message>
 </context>
 <context>
     <name>das::PathList</name>
@@ -16587,6 +16811,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     <message>
         <source>Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>No use una distribución que ya se haya iniciado: todos los nodos compartirían su ID de nodo. Sin distribución puede planificar, pero no crear paquetes.</translation>
+    </message>
+    <message>
+        <source>Choose a deployment pattern</source>
+        <translation>Elija un patrón de despliegue</translation>
+    </message>
+    <message>
+        <source>With this product, a pair counts active sessions twice in their chart. One receiver counts right, but has no failover; for that, choose Custom.</source>
+        <translation>Con este producto, un par cuenta dos veces las sesiones activas en su gráfico. Un solo receptor cuenta bien, pero no tiene conmutación por error; para eso, elija Personalizado.</translation>
     </message>
 </context>
 <context>
@@ -16918,6 +17150,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <source>Back up %1.</source>
         <translation>Haga una copia de seguridad de %1.</translation>
     </message>
+    <message>
+        <source>Back up %1 and %2.</source>
+        <translation>Haga una copia de seguridad de %1 y %2.</translation>
+    </message>
 </context>
 <context>
     <name>das::ReviewArea</name>
@@ -17081,6 +17317,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <source>Enter the password that the keystore has now. The keystore is not changed, and the previous password is kept with today&apos;s date.</source>
         <translation>Introduzca la contraseña que tiene ahora el keystore. El keystore no se modifica, y la contraseña anterior se conserva con la fecha de hoy.</translation>
     </message>
+    <message>
+        <source>Change the cluster password</source>
+        <translation>Cambiar la contraseña del clúster</translation>
+    </message>
+    <message>
+        <source>The nodes get it with the next change, for which all of them must stop together. The previous password is kept with today&apos;s date.</source>
+        <translation>Los nodos la reciben con el próximo cambio, para el que todos deben detenerse juntos. La contraseña anterior se conserva con la fecha de hoy.</translation>
+    </message>
 </context>
 <context>
     <name>das::SecurityForm</name>
@@ -17101,16 +17345,24 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <translation>C&amp;ontraseña del administrador</translation>
     </message>
     <message>
-        <source>Keep the present password or key, or use your own keystore</source>
-        <translation>Conservar la contraseña o la clave actual, o usar un keystore propio</translation>
-    </message>
-    <message>
         <source>Change...</source>
         <translation>Cambiar...</translation>
     </message>
     <message>
         <source>Replaces the saved password. The previous one is kept.</source>
         <translation>Reemplaza la contraseña guardada. La anterior se conserva.</translation>
+    </message>
+    <message>
+        <source>Your own keystore, the cluster password, and JMX or other ports</source>
+        <translation>Su propio keystore, la contraseña del clúster, y JMX u otros puertos</translation>
+    </message>
+    <message>
+        <source>Cluster password</source>
+        <translation>Contraseña del clúster</translation>
+    </message>
+    <message>
+        <source>It is generated on the Review page.</source>
+        <translation>Se genera en la página Revisar.</translation>
     </message>
 </context>
 <context>
@@ -17763,10 +18015,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <translation>%1 pertenecerá a root, por lo que el servidor se ejecutará como root: elija otro usuario con --owner o con «Ejecutar como»</translation>
     </message>
     <message>
-        <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan</source>
-        <translation>%1 dejará de cerrar los puertos de eventos mientras se inicia el servidor: para mantenerlo, establezca cluster.closeEventPorts en el plan</translation>
-    </message>
-    <message>
         <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
         <translation>%1:%2 no responde (%3): compruebe el cortafuegos y que el host esté en ejecución</translation>
     </message>
@@ -17909,6 +18157,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     <message>
         <source>this host does not have the address %1: correct the address of this node in the plan</source>
         <translation>este host no tiene la dirección %1: corrija la dirección de este nodo en el plan</translation>
+    </message>
+    <message>
+        <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster/closeEventPorts in the plan</source>
+        <translation>%1 ya no cerrará los puertos de eventos mientras el servidor se inicia: para conservarlo, defina cluster/closeEventPorts en el plan</translation>
     </message>
 </context>
 <context>
@@ -18572,6 +18824,50 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     <message>
         <source>Spark&apos;s default codec fails if /tmp is mounted with noexec</source>
         <translation>El códec predeterminado de Spark falla si /tmp está montado con noexec</translation>
+    </message>
+    <message>
+        <source>H2O reads and writes files without a sign-in. Only deep learning needs it</source>
+        <translation>H2O lee y escribe archivos sin inicio de sesión. Solo el aprendizaje profundo lo necesita</translation>
+    </message>
+    <message>
+        <source>Hazelcast&apos;s HTTP and memcache interfaces have no sign-in</source>
+        <translation>Las interfaces HTTP y memcache de Hazelcast no tienen inicio de sesión</translation>
+    </message>
+    <message>
+        <source>Only nodes with this password can join the cluster</source>
+        <translation>Solo los nodos con esta contraseña pueden unirse al clúster</translation>
+    </message>
+    <message>
+        <source>Only nodes with this password can use Spark</source>
+        <translation>Solo los nodos con esta contraseña pueden usar Spark</translation>
+    </message>
+    <message>
+        <source>Passwords from other hosts must not travel over plain HTTP</source>
+        <translation>Las contraseñas de otros hosts no deben viajar por HTTP sin cifrar</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s REST server runs programs without a sign-in</source>
+        <translation>El servidor REST de Spark ejecuta programas sin inicio de sesión</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s other pages answer only this host</source>
+        <translation>Las demás páginas de Spark solo responden a este host</translation>
+    </message>
+    <message>
+        <source>The cluster does not use remote JMX</source>
+        <translation>El clúster no usa JMX remoto</translation>
+    </message>
+    <message>
+        <source>The cluster password, from which a new node gets its own</source>
+        <translation>La contraseña del clúster, de la que un nodo nuevo obtiene las suyas</translation>
+    </message>
+    <message>
+        <source>The page of Spark&apos;s application shows the keystore password to everyone</source>
+        <translation>La página de la aplicación de Spark muestra a cualquiera la contraseña del keystore</translation>
+    </message>
+    <message>
+        <source>The page of Spark&apos;s master could end the application without a sign-in</source>
+        <translation>La página del maestro de Spark podría terminar la aplicación sin inicio de sesión</translation>
     </message>
 </context>
 </TS>

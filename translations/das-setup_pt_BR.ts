@@ -2844,10 +2844,6 @@
         <translation>Ela deve começar com http://, https:// ou svn://.</translation>
     </message>
     <message>
-        <source>Add http://</source>
-        <translation>Adicionar http://</translation>
-    </message>
-    <message>
         <source>svn+ssh is not supported</source>
         <translation>Não há suporte para svn+ssh</translation>
     </message>
@@ -6990,10 +6986,6 @@
         <translation>O plano não tem keystore para renovar. Execute `das-setup keys` sem --renew ou informe o keystore dos nós em security/keystore</translation>
     </message>
     <message>
-        <source>Created a key pair, and entered its keystore in the plan. Keep the keystore private, and back it up.</source>
-        <translation>Um par de chaves foi criado, e seu keystore foi incluído no plano. Mantenha o keystore em sigilo e faça backup dele.</translation>
-    </message>
-    <message>
         <source>Copied the keystore into the JKS format, and entered the copy in the plan.</source>
         <translation>O keystore foi copiado para o formato JKS, e a cópia foi incluída no plano.</translation>
     </message>
@@ -7030,10 +7022,6 @@
         <translation>Cria o par de chaves do cluster ou renova seu certificado</translation>
     </message>
     <message>
-        <source>Creates a keystore and its certificate file beside the plan, and enters the keystore in the plan. Without a password for it, one is generated. If the plan has a keystore, its key is never replaced, but a PKCS12 file is copied into the JKS format. This command needs Java&apos;s keytool.</source>
-        <translation>Cria um keystore e seu arquivo de certificado junto ao plano e inclui o keystore no plano. Se não houver senha para ele, uma é gerada. Se o plano já tiver um keystore, a chave nunca é substituída, mas um arquivo PKCS12 é copiado para o formato JKS. Este comando requer o keytool do Java.</translation>
-    </message>
-    <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
         <translation>Os nós foram iniciados e escutam em todas as interfaces de rede. Faça login como admin, com a admin.password do arquivo acima.</translation>
     </message>
@@ -7064,10 +7052,6 @@
     <message>
         <source>The cluster&apos;s key pair</source>
         <translation>O par de chaves do cluster</translation>
-    </message>
-    <message>
-        <source>The cluster&apos;s key pair is not created yet</source>
-        <translation>O par de chaves do cluster ainda não foi criado</translation>
     </message>
     <message>
         <source>proxyPort in catalina-server.xml and the host in the portal&apos;s designer.json are not changed; reset them if the node is no longer behind a load balancer</source>
@@ -7655,10 +7639,6 @@
     <message>
         <source>The contents of the keystore are not checked</source>
         <translation>O conteúdo do keystore não é verificado</translation>
-    </message>
-    <message>
-        <source>This needs the keystore password and Java&apos;s keytool.</source>
-        <translation>Isso requer a senha do keystore e o keytool do Java.</translation>
     </message>
     <message>
         <source>Enter the keystore password, which is called %1 in a secrets file</source>
@@ -8257,10 +8237,6 @@
         <translation>Não consulta os nós</translation>
     </message>
     <message>
-        <source>The plan&apos;s keystore does not exist. If the cluster is deployed, fetch it with --from-nodes. Otherwise, remove security/keystore from the plan to create a new key pair</source>
-        <translation>O keystore do plano não existe. Se o cluster estiver implantado, obtenha o keystore com --from-nodes. Caso contrário, remova security/keystore do plano para criar um novo par de chaves</translation>
-    </message>
-    <message>
         <source>Fetched the keystore from %1. Keep it private, and back it up.</source>
         <translation>O keystore foi obtido de %1. Mantenha-o em sigilo e faça backup dele.</translation>
     </message>
@@ -8275,10 +8251,6 @@
     <message>
         <source>--user, --owner and --new-keys can only be used with --from-nodes</source>
         <translation>--user, --owner e --new-keys só podem ser usados com --from-nodes</translation>
-    </message>
-    <message>
-        <source>Fetches the keystore and its password from a node over SSH, and saves both beside the plan</source>
-        <translation>Obtém o keystore e sua senha de um nó por SSH e salva ambos ao lado do plano</translation>
     </message>
     <message>
         <source>Sign in there, to see whether a node must be removed?</source>
@@ -11228,10 +11200,6 @@
         <translation>Mostra cada problema com sua chave do plano e seu ID e, abaixo, o motivo e a solução. Código de saída 1: um erro foi encontrado.</translation>
     </message>
     <message>
-        <source>It has the same defaults as a new cluster in the window, except for the key pair, which `das-setup keys` creates. Replace its addresses and hosts with your own.</source>
-        <translation>Ele tem os mesmos valores padrão de um novo cluster na janela, exceto o par de chaves, que `das-setup keys` cria. Substitua os endereços e hosts pelos seus.</translation>
-    </message>
-    <message>
         <source>%1 and %2 have the same installation folder, or one is inside the other; choose another one</source>
         <translation>%1 e %2 têm a mesma pasta de instalação, ou uma está dentro da outra; escolha outra</translation>
     </message>
@@ -11597,18 +11565,6 @@
     <message>
         <source>Creates a new certificate for the same key, with the names of all nodes</source>
         <translation>Cria um novo certificado para a mesma chave, com os nomes de todos os nós</translation>
-    </message>
-    <message>
-        <source>The plan now records that the administrator&apos;s password exists. Give your colleagues this version, so that they get no second password.</source>
-        <translation>O plano agora registra que a senha do administrador existe. Entregue esta versão aos seus colegas, para que não recebam uma segunda senha.</translation>
-    </message>
-    <message>
-        <source>Set security/adminLoginExists in the plan, so that your colleagues get no second administrator&apos;s password. The plan could not be saved: %1</source>
-        <translation>Defina security/adminLoginExists no plano, para que seus colegas não recebam uma segunda senha do administrador. Não foi possível salvar o plano: %1</translation>
-    </message>
-    <message>
-        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove security/adminLoginExists from it</source>
-        <translation>Falta %1, e o cluster já tem uma. Peça-a a quem a criou e use --secrets FILE ou %3, ou restaure %2. Se o plano for uma cópia para um novo cluster, remova security/adminLoginExists dele</translation>
     </message>
     <message numerus="yes">
         <source>%1  %n files</source>
@@ -13362,6 +13318,254 @@
         <source>%1 is not a number from %2 to %3</source>
         <translation>%1 não é um número de %2 a %3</translation>
     </message>
+    <message>
+        <source>Send the Subversion password over plain HTTP, without encryption?</source>
+        <translation>Enviar a senha do Subversion por HTTP, sem criptografia?</translation>
+    </message>
+    <message>
+        <source>The answer could not be saved: %1</source>
+        <translation>Não foi possível salvar a resposta: %1</translation>
+    </message>
+    <message>
+        <source>The cluster password was saved in %1.</source>
+        <translation>A senha do cluster foi salva em %1.</translation>
+    </message>
+    <message>
+        <source>Fetches the keystore, its password and the cluster password from a node over SSH, and saves them beside the plan</source>
+        <translation>Busca em um nó, por SSH, o keystore, sua senha e a senha do cluster, e os salva ao lado do plano</translation>
+    </message>
+    <message>
+        <source>The plan was changed. Its next deployment ends this:</source>
+        <translation>O plano foi alterado. A próxima implantação corrige isto:</translation>
+    </message>
+    <message>
+        <source>First enters in the plan the safe values that an older or imported cluster lacks</source>
+        <translation>Primeiro insere no plano os valores seguros que faltam a um cluster antigo ou importado</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s keystore does not exist. If the cluster is deployed, fetch it with --from-nodes. Otherwise, set security/keystore to &quot;new&quot; to create a new key pair</source>
+        <translation>O keystore do plano não existe. Se o cluster está implantado, busque-o com --from-nodes. Caso contrário, defina security/keystore como &quot;new&quot; para criar um novo par de chaves</translation>
+    </message>
+    <message>
+        <source>Created a key pair, and entered its keystore in the plan. Keep %1 and %2 private, and back them up.</source>
+        <translation>Um par de chaves foi criado, e seu keystore foi inserido no plano. Mantenha %1 e %2 em sigilo e faça backup deles.</translation>
+    </message>
+    <message>
+        <source>Run `das-setup keys` first, and use its files for each node. With --node, no key pair is created, because all nodes need the same one</source>
+        <translation>Execute primeiro `das-setup keys` e use seus arquivos em cada nó. Com --node, nenhum par de chaves é criado, porque todos os nós precisam do mesmo</translation>
+    </message>
+    <message>
+        <source>Creates a keystore, its signing key and the certificate file for clients beside the plan, and enters the keystore in the plan. The first `bundle` or `deploy` does that too. Without a password for it, one is generated. If the plan has a keystore, its key is never replaced, but a PKCS12 file is copied into the JKS format. That and the renewal of a self-signed certificate need Java&apos;s keytool.</source>
+        <translation>Cria ao lado do plano um keystore, sua chave de assinatura e o arquivo de certificado para os clientes, e insere o keystore no plano. O primeiro `bundle` ou `deploy` também faz isso. Sem uma senha para ele, uma é gerada. Se o plano tem um keystore, sua chave nunca é substituída, mas um arquivo PKCS12 é copiado para o formato JKS. Isso e a renovação de um certificado autoassinado precisam do keytool do Java.</translation>
+    </message>
+    <message>
+        <source>It has the same defaults as a new cluster in the window. Replace its addresses and hosts with your own.</source>
+        <translation>Ele tem os mesmos padrões de um novo cluster na janela. Substitua os endereços e hosts pelos seus.</translation>
+    </message>
+    <message>
+        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove %4 from it</source>
+        <translation>Falta %1, e o cluster já tem uma. Pergunte a quem a criou e use --secrets FILE ou %3, ou restaure %2. Se o plano é uma cópia para um novo cluster, remova %4 dele</translation>
+    </message>
+    <message>
+        <source>Set %1 in the plan, so that your colleagues get no second password. The plan could not be saved: %2</source>
+        <translation>Defina %1 no plano para que seus colegas não recebam uma segunda senha. Não foi possível salvar o plano: %2</translation>
+    </message>
+    <message>
+        <source>The plan now records which passwords exist. Give your colleagues this version, so that they get no second ones.</source>
+        <translation>O plano agora registra quais senhas existem. Dê esta versão aos seus colegas para que não recebam outras.</translation>
+    </message>
+    <message>
+        <source>The certificate could not be created: %1</source>
+        <translation>Não foi possível criar o certificado: %1</translation>
+    </message>
+    <message>
+        <source>The signing key is damaged. Restore it from your backup</source>
+        <translation>A chave de assinatura está danificada. Restaure-a do seu backup</translation>
+    </message>
+    <message>
+        <source>Admit only nodes with the cluster password</source>
+        <translation>Admitir só nós com a senha do cluster</translation>
+    </message>
+    <message>
+        <source>Sets groupPassword in axis2.xml and spark.authenticate in spark-defaults.conf. Otherwise any host can join the cluster. All nodes must restart together.</source>
+        <translation>Define groupPassword em axis2.xml e spark.authenticate em spark-defaults.conf. Caso contrário, qualquer host pode entrar no cluster. Todos os nós devem reiniciar juntos.</translation>
+    </message>
+    <message>
+        <source>Cluster password</source>
+        <translation>Senha do cluster</translation>
+    </message>
+    <message>
+        <source>Close the page of Spark&apos;s application</source>
+        <translation>Fechar a página da aplicação do Spark</translation>
+    </message>
+    <message>
+        <source>Sets spark.ui.enabled in spark-defaults.conf. The page has no sign-in, and shows the keystore password.</source>
+        <translation>Define spark.ui.enabled em spark-defaults.conf. A página não tem login e mostra a senha do keystore.</translation>
+    </message>
+    <message>
+        <source>Closing of Spark&apos;s page</source>
+        <translation>Fechamento da página do Spark</translation>
+    </message>
+    <message>
+        <source>Close the servers that the cluster does not use</source>
+        <translation>Fechar os servidores que o cluster não usa</translation>
+    </message>
+    <message>
+        <source>Turns off Spark&apos;s REST server, and Hazelcast&apos;s HTTP and memcache interfaces. They have no sign-in.</source>
+        <translation>Desativa o servidor REST do Spark e as interfaces HTTP e memcache do Hazelcast. Eles não têm login.</translation>
+    </message>
+    <message>
+        <source>Closing of unused servers</source>
+        <translation>Fechamento de servidores sem uso</translation>
+    </message>
+    <message>
+        <source>Close remote JMX</source>
+        <translation>Fechar o JMX remoto</translation>
+    </message>
+    <message>
+        <source>Sets StartRMIServer in jmx.xml. Clear this box if your monitoring uses JMX.</source>
+        <translation>Define StartRMIServer em jmx.xml. Desmarque esta caixa se o seu monitoramento usa JMX.</translation>
+    </message>
+    <message>
+        <source>Closing of remote JMX</source>
+        <translation>Fechamento do JMX remoto</translation>
+    </message>
+    <message>
+        <source>Close plain HTTP to other hosts</source>
+        <translation>Fechar o HTTP sem criptografia para outros hosts</translation>
+    </message>
+    <message>
+        <source>Sets the address of the HTTP connector in catalina-server.xml. Clear this box if a sender of events cannot use HTTPS.</source>
+        <translation>Define o endereço do conector HTTP em catalina-server.xml. Desmarque esta caixa se um emissor de eventos não pode usar HTTPS.</translation>
+    </message>
+    <message>
+        <source>Closing of plain HTTP</source>
+        <translation>Fechamento do HTTP sem criptografia</translation>
+    </message>
+    <message>
+        <source>Hide logs and data from other users of the hosts</source>
+        <translation>Ocultar logs e dados de outros usuários dos hosts</translation>
+    </message>
+    <message>
+        <source>Starts the servers with the umask 027. A program that collects the logs must then be in the group of the server&apos;s user.</source>
+        <translation>Inicia os servidores com a umask 027. Um programa que coleta os logs deve então estar no grupo do usuário do servidor.</translation>
+    </message>
+    <message>
+        <source>Private logs and data</source>
+        <translation>Logs e dados privados</translation>
+    </message>
+    <message>
+        <source>%1 must have at least %2 characters</source>
+        <translation>%1 deve ter pelo menos %2 caracteres</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s key pair is not created yet. Open the Review page, or run `das-setup keys`. If some nodes have it already, add --from-nodes</source>
+        <translation>O par de chaves do cluster ainda não foi criado. Abra a página Revisar ou execute `das-setup keys`. Se alguns nós já o têm, acrescente --from-nodes</translation>
+    </message>
+    <message>
+        <source>The cluster password changes.</source>
+        <translation>A senha do cluster muda.</translation>
+    </message>
+    <message>
+        <source>These bundles have another cluster password than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept cluster-password. Otherwise, create the bundles again with the cluster&apos;s password.</source>
+        <translation>Estes bundles têm outra senha do cluster que os arquivos ou os bundles anteriores de: %1. Se essa é a intenção, peça aos administradores que instalem com --accept cluster-password. Caso contrário, crie os bundles de novo com a senha do cluster.</translation>
+    </message>
+    <message>
+        <source>Change the cluster password, which needs a stop of all nodes?</source>
+        <translation>Alterar a senha do cluster, o que exige parar todos os nós?</translation>
+    </message>
+    <message>
+        <source>The nodes have another cluster password than this computer, and keep theirs.</source>
+        <translation>Os nós têm outra senha do cluster que este computador, e mantêm a deles.</translation>
+    </message>
+    <message>
+        <source>%1 cannot encrypt on the nodes</source>
+        <translation>%1 não consegue criptografar nos nós</translation>
+    </message>
+    <message>
+        <source>It offers the node&apos;s key, which the server refuses. To keep this driver, remove sslMode from the URL parameters.</source>
+        <translation>Ele oferece a chave do nó, que o servidor recusa. Para manter este driver, remova sslMode dos parâmetros da URL.</translation>
+    </message>
+    <message>
+        <source>This needs the keystore password.</source>
+        <translation>Isso precisa da senha do keystore.</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s page shows the keystore password.</source>
+        <translation>A página do Spark mostra a senha do keystore.</translation>
+    </message>
+    <message>
+        <source>Unused servers answer without a sign-in.</source>
+        <translation>Servidores sem uso respondem sem login.</translation>
+    </message>
+    <message>
+        <source>Hazelcast and Spark have no cluster password.</source>
+        <translation>Hazelcast e Spark não têm senha do cluster.</translation>
+    </message>
+    <message>
+        <source>JMX is open to other hosts.</source>
+        <translation>O JMX está aberto a outros hosts.</translation>
+    </message>
+    <message>
+        <source>Plain HTTP is open to other hosts.</source>
+        <translation>O HTTP sem criptografia está aberto a outros hosts.</translation>
+    </message>
+    <message>
+        <source>Other users of a host can read the logs and the data.</source>
+        <translation>Outros usuários de um host podem ler os logs e os dados.</translation>
+    </message>
+    <message>
+        <source>A receiver that systemd starts loses events.</source>
+        <translation>Um receptor iniciado pelo systemd perde eventos.</translation>
+    </message>
+    <message>
+        <source>The nodes have WSO2&apos;s published key.</source>
+        <translation>Os nós têm a chave publicada da WSO2.</translation>
+    </message>
+    <message>
+        <source>The connection to MySQL is never encrypted.</source>
+        <translation>A conexão com o MySQL nunca é criptografada.</translation>
+    </message>
+    <message>
+        <source>The cluster lacks safe values that a new one has</source>
+        <translation>Faltam ao cluster valores seguros que um novo tem</translation>
+    </message>
+    <message>
+        <source>One full stop takes all of them. To enter them in the plan file, run `das-setup check --make-safe`.</source>
+        <translation>Uma única parada total aplica todos eles. Para inseri-los no arquivo do plano, execute `das-setup check --make-safe`.</translation>
+    </message>
+    <message>
+        <source>Take all safe values</source>
+        <translation>Aplicar todos os valores seguros</translation>
+    </message>
+    <message>
+        <source>Add https://</source>
+        <translation>Adicionar https://</translation>
+    </message>
+    <message>
+        <source>The Subversion password would be sent without encryption</source>
+        <translation>A senha do Subversion seria enviada sem criptografia</translation>
+    </message>
+    <message>
+        <source>Use an https URL, or agree to plain HTTP. In the plan file, that is deploymentSync/allowPlainHttp.</source>
+        <translation>Use uma URL https ou aceite o HTTP sem criptografia. No arquivo do plano, isso é deploymentSync/allowPlainHttp.</translation>
+    </message>
+    <message>
+        <source>Send it over plain HTTP</source>
+        <translation>Enviá-la por HTTP sem criptografia</translation>
+    </message>
+    <message>
+        <source>%1 is too old for Connector/J 8. Without encryption, the nodes can use %2 and the URL parameters %3</source>
+        <translation>%1 é antigo demais para o Connector/J 8. Sem criptografia, os nós podem usar %2 e os parâmetros de URL %3</translation>
+    </message>
+    <message>
+        <source>Not tested: the plan does not allow a password over plain HTTP</source>
+        <translation>Não testado: o plano não permite uma senha por HTTP sem criptografia</translation>
+    </message>
+    <message>
+        <source>Enter the cluster password</source>
+        <translation>Digite a senha do cluster</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14962,6 +15166,14 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>Enter the password that the cluster has.</source>
         <translation>Informe a senha que o cluster tem.</translation>
     </message>
+    <message>
+        <source>The cluster password is saved in the keyring.</source>
+        <translation>A senha do cluster está salva no chaveiro.</translation>
+    </message>
+    <message>
+        <source>The cluster password is saved in %1.</source>
+        <translation>A senha do cluster está salva em %1.</translation>
+    </message>
 </context>
 <context>
     <name>das::HelpPanel</name>
@@ -15841,6 +16053,14 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>Make it private</source>
         <translation>Tornar privado</translation>
     </message>
+    <message>
+        <source>Cluster password</source>
+        <translation>Senha do cluster</translation>
+    </message>
+    <message>
+        <source>Enter the cluster password</source>
+        <translation>Digite a senha do cluster</translation>
+    </message>
 </context>
 <context>
     <name>das::NodeActions</name>
@@ -16283,6 +16503,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to show it. To replace it, click Change on the Security page.</source>
         <translation>Define a senha de AdminUser em user-mgt.xml. Pressione Ctrl+E para mostrá-la. Para substituí-la, clique em Alterar na página Segurança.</translation>
     </message>
+    <message>
+        <source>The nodes need this password to join Hazelcast and Spark. Press Ctrl+E to show it.</source>
+        <translation>Os nós precisam desta senha para entrar no Hazelcast e no Spark. Pressione Ctrl+E para mostrá-la.</translation>
+    </message>
 </context>
 <context>
     <name>das::PathList</name>
@@ -16587,6 +16811,14 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>Não use um pacote que já foi iniciado: todos os nós ficariam com o ID de nó dele. Sem um pacote, você pode planejar, mas não criar bundles.</translation>
+    </message>
+    <message>
+        <source>Choose a deployment pattern</source>
+        <translation>Escolha um padrão de implantação</translation>
+    </message>
+    <message>
+        <source>With this product, a pair counts active sessions twice in their chart. One receiver counts right, but has no failover; for that, choose Custom.</source>
+        <translation>Com este produto, um par conta as sessões ativas duas vezes no gráfico. Um só receptor conta certo, mas não tem failover; para isso, escolha Personalizado.</translation>
     </message>
 </context>
 <context>
@@ -16918,6 +17150,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>Back up %1.</source>
         <translation>Faça backup de %1.</translation>
     </message>
+    <message>
+        <source>Back up %1 and %2.</source>
+        <translation>Faça backup de %1 e %2.</translation>
+    </message>
 </context>
 <context>
     <name>das::ReviewArea</name>
@@ -17081,6 +17317,14 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>Enter the password that the keystore has now. The keystore is not changed, and the previous password is kept with today&apos;s date.</source>
         <translation>Informe a senha que o keystore tem agora. O keystore não é alterado, e a senha anterior é mantida com a data de hoje.</translation>
     </message>
+    <message>
+        <source>Change the cluster password</source>
+        <translation>Alterar a senha do cluster</translation>
+    </message>
+    <message>
+        <source>The nodes get it with the next change, for which all of them must stop together. The previous password is kept with today&apos;s date.</source>
+        <translation>Os nós a recebem na próxima alteração, para a qual todos devem parar juntos. A senha anterior é guardada com a data de hoje.</translation>
+    </message>
 </context>
 <context>
     <name>das::SecurityForm</name>
@@ -17101,16 +17345,24 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>&amp;Senha do administrador</translation>
     </message>
     <message>
-        <source>Keep the present password or key, or use your own keystore</source>
-        <translation>Manter a senha ou a chave atual, ou usar seu próprio keystore</translation>
-    </message>
-    <message>
         <source>Change...</source>
         <translation>Alterar...</translation>
     </message>
     <message>
         <source>Replaces the saved password. The previous one is kept.</source>
         <translation>Substitui a senha salva. A anterior é mantida.</translation>
+    </message>
+    <message>
+        <source>Your own keystore, the cluster password, and JMX or other ports</source>
+        <translation>Seu próprio keystore, a senha do cluster, e JMX ou outras portas</translation>
+    </message>
+    <message>
+        <source>Cluster password</source>
+        <translation>Senha do cluster</translation>
+    </message>
+    <message>
+        <source>It is generated on the Review page.</source>
+        <translation>Ela é gerada na página Revisar.</translation>
     </message>
 </context>
 <context>
@@ -17763,10 +18015,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>%1 pertencerá ao root, portanto o servidor será executado como root: escolha outro usuário com --owner ou com &quot;Executar como&quot;</translation>
     </message>
     <message>
-        <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan</source>
-        <translation>%1 deixará de fechar as portas de eventos enquanto o servidor inicia: para manter isso, defina cluster.closeEventPorts no plano</translation>
-    </message>
-    <message>
         <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
         <translation>%1:%2 não responde (%3): verifique o firewall e se o host está em execução</translation>
     </message>
@@ -17909,6 +18157,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>this host does not have the address %1: correct the address of this node in the plan</source>
         <translation>este host não tem o endereço %1: corrija o endereço deste nó no plano</translation>
+    </message>
+    <message>
+        <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster/closeEventPorts in the plan</source>
+        <translation>%1 não fechará mais as portas de eventos enquanto o servidor inicia: para manter isso, defina cluster/closeEventPorts no plano</translation>
     </message>
 </context>
 <context>
@@ -18572,6 +18824,50 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Spark&apos;s default codec fails if /tmp is mounted with noexec</source>
         <translation>O codec padrão do Spark falha se /tmp estiver montado com noexec</translation>
+    </message>
+    <message>
+        <source>H2O reads and writes files without a sign-in. Only deep learning needs it</source>
+        <translation>O H2O lê e grava arquivos sem login. Só o aprendizado profundo precisa dele</translation>
+    </message>
+    <message>
+        <source>Hazelcast&apos;s HTTP and memcache interfaces have no sign-in</source>
+        <translation>As interfaces HTTP e memcache do Hazelcast não têm login</translation>
+    </message>
+    <message>
+        <source>Only nodes with this password can join the cluster</source>
+        <translation>Só nós com esta senha podem entrar no cluster</translation>
+    </message>
+    <message>
+        <source>Only nodes with this password can use Spark</source>
+        <translation>Só nós com esta senha podem usar o Spark</translation>
+    </message>
+    <message>
+        <source>Passwords from other hosts must not travel over plain HTTP</source>
+        <translation>Senhas de outros hosts não devem trafegar por HTTP sem criptografia</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s REST server runs programs without a sign-in</source>
+        <translation>O servidor REST do Spark executa programas sem login</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s other pages answer only this host</source>
+        <translation>As outras páginas do Spark só respondem a este host</translation>
+    </message>
+    <message>
+        <source>The cluster does not use remote JMX</source>
+        <translation>O cluster não usa JMX remoto</translation>
+    </message>
+    <message>
+        <source>The cluster password, from which a new node gets its own</source>
+        <translation>A senha do cluster, da qual um novo nó obtém as suas</translation>
+    </message>
+    <message>
+        <source>The page of Spark&apos;s application shows the keystore password to everyone</source>
+        <translation>A página da aplicação do Spark mostra a senha do keystore a qualquer um</translation>
+    </message>
+    <message>
+        <source>The page of Spark&apos;s master could end the application without a sign-in</source>
+        <translation>A página do master do Spark poderia encerrar a aplicação sem login</translation>
     </message>
 </context>
 </TS>

@@ -2844,10 +2844,6 @@
         <translation>它必须以 http://、https:// 或 svn:// 开头。</translation>
     </message>
     <message>
-        <source>Add http://</source>
-        <translation>添加 http://</translation>
-    </message>
-    <message>
         <source>svn+ssh is not supported</source>
         <translation>不支持 svn+ssh</translation>
     </message>
@@ -6975,10 +6971,6 @@
         <translation>方案中没有可续期的密钥库。请运行不带 --renew 的 `das-setup keys`，或将节点的密钥库填入 security/keystore</translation>
     </message>
     <message>
-        <source>Created a key pair, and entered its keystore in the plan. Keep the keystore private, and back it up.</source>
-        <translation>已创建密钥对，并将其密钥库填入方案。请对密钥库保密并做好备份。</translation>
-    </message>
-    <message>
         <source>Copied the keystore into the JKS format, and entered the copy in the plan.</source>
         <translation>已将密钥库复制为 JKS 格式，并将副本填入方案。</translation>
     </message>
@@ -7015,10 +7007,6 @@
         <translation>创建集群的密钥对，或续期其证书</translation>
     </message>
     <message>
-        <source>Creates a keystore and its certificate file beside the plan, and enters the keystore in the plan. Without a password for it, one is generated. If the plan has a keystore, its key is never replaced, but a PKCS12 file is copied into the JKS format. This command needs Java&apos;s keytool.</source>
-        <translation>在方案所在目录创建密钥库及其证书文件，并将密钥库填入方案。未提供密钥库密码时会自动生成。如果方案已有密钥库，绝不会替换其密钥，但会将 PKCS12 文件复制为 JKS 格式。此命令需要 Java 的 keytool。</translation>
-    </message>
-    <message>
         <source>The nodes have started, and listen on all network interfaces. Sign in as admin, with admin.password from the file above.</source>
         <translation>节点已启动，正在监听所有网络接口。请以 admin 登录，密码为上述文件中的 admin.password。</translation>
     </message>
@@ -7049,10 +7037,6 @@
     <message>
         <source>The cluster&apos;s key pair</source>
         <translation>集群的密钥对</translation>
-    </message>
-    <message>
-        <source>The cluster&apos;s key pair is not created yet</source>
-        <translation>尚未创建集群的密钥对</translation>
     </message>
     <message>
         <source>proxyPort in catalina-server.xml and the host in the portal&apos;s designer.json are not changed; reset them if the node is no longer behind a load balancer</source>
@@ -7639,10 +7623,6 @@
     <message>
         <source>The contents of the keystore are not checked</source>
         <translation>未检查密钥库的内容</translation>
-    </message>
-    <message>
-        <source>This needs the keystore password and Java&apos;s keytool.</source>
-        <translation>这需要密钥库密码和 Java 的 keytool。</translation>
     </message>
     <message>
         <source>Enter the keystore password, which is called %1 in a secrets file</source>
@@ -8236,10 +8216,6 @@
         <translation>不查询节点</translation>
     </message>
     <message>
-        <source>The plan&apos;s keystore does not exist. If the cluster is deployed, fetch it with --from-nodes. Otherwise, remove security/keystore from the plan to create a new key pair</source>
-        <translation>方案的密钥库不存在。如果集群已部署，请用 --from-nodes 获取密钥库。否则，请从方案中移除 security/keystore，以创建新的密钥对</translation>
-    </message>
-    <message>
         <source>Fetched the keystore from %1. Keep it private, and back it up.</source>
         <translation>已从 %1 获取密钥库。请妥善保密并备份。</translation>
     </message>
@@ -8254,10 +8230,6 @@
     <message>
         <source>--user, --owner and --new-keys can only be used with --from-nodes</source>
         <translation>--user、--owner 和 --new-keys 只能与 --from-nodes 一起使用</translation>
-    </message>
-    <message>
-        <source>Fetches the keystore and its password from a node over SSH, and saves both beside the plan</source>
-        <translation>通过 SSH 从节点获取密钥库及其密码，并将两者保存在方案旁边</translation>
     </message>
     <message>
         <source>Sign in there, to see whether a node must be removed?</source>
@@ -11192,10 +11164,6 @@
         <translation>输出每个问题及其方案键和 ID，并在下方给出原因和解决办法。退出码 1：发现错误。</translation>
     </message>
     <message>
-        <source>It has the same defaults as a new cluster in the window, except for the key pair, which `das-setup keys` creates. Replace its addresses and hosts with your own.</source>
-        <translation>其默认值与窗口中新建的集群相同，但密钥对除外，密钥对由 `das-setup keys` 创建。请将其中的地址和主机替换为您自己的。</translation>
-    </message>
-    <message>
         <source>%1 and %2 have the same installation folder, or one is inside the other; choose another one</source>
         <translation>%1 和 %2 的安装目录相同，或其中一个位于另一个之内；请选择其他目录</translation>
     </message>
@@ -11560,18 +11528,6 @@
     <message>
         <source>Creates a new certificate for the same key, with the names of all nodes</source>
         <translation>为同一密钥创建新证书，其中包含所有节点的名称</translation>
-    </message>
-    <message>
-        <source>The plan now records that the administrator&apos;s password exists. Give your colleagues this version, so that they get no second password.</source>
-        <translation>方案现已记录管理员密码已存在。请将此版本交给同事，以免他们得到第二个密码。</translation>
-    </message>
-    <message>
-        <source>Set security/adminLoginExists in the plan, so that your colleagues get no second administrator&apos;s password. The plan could not be saved: %1</source>
-        <translation>请在方案中设置 security/adminLoginExists，以免同事得到第二个管理员密码。无法保存方案：%1</translation>
-    </message>
-    <message>
-        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove security/adminLoginExists from it</source>
-        <translation>缺少 %1，而集群已设有该密码。请向其创建者索取，并使用 --secrets FILE 或 %3，或者还原 %2。如果此方案是用于新集群的副本，请从中移除 security/adminLoginExists</translation>
     </message>
     <message numerus="yes">
         <source>%1  %n files</source>
@@ -13314,6 +13270,254 @@
         <source>%1 is not a number from %2 to %3</source>
         <translation>%1 不是 %2 到 %3 之间的数字</translation>
     </message>
+    <message>
+        <source>Send the Subversion password over plain HTTP, without encryption?</source>
+        <translation>是否通过不加密的 HTTP 发送 Subversion 密码？</translation>
+    </message>
+    <message>
+        <source>The answer could not be saved: %1</source>
+        <translation>无法保存该回答：%1</translation>
+    </message>
+    <message>
+        <source>The cluster password was saved in %1.</source>
+        <translation>集群密码已保存到 %1。</translation>
+    </message>
+    <message>
+        <source>Fetches the keystore, its password and the cluster password from a node over SSH, and saves them beside the plan</source>
+        <translation>通过 SSH 从节点获取密钥库、其密码和集群密码，并保存在方案旁边</translation>
+    </message>
+    <message>
+        <source>The plan was changed. Its next deployment ends this:</source>
+        <translation>方案已更改。下次部署将解决以下问题：</translation>
+    </message>
+    <message>
+        <source>First enters in the plan the safe values that an older or imported cluster lacks</source>
+        <translation>先将较旧或导入的集群所缺少的安全值填入方案</translation>
+    </message>
+    <message>
+        <source>The plan&apos;s keystore does not exist. If the cluster is deployed, fetch it with --from-nodes. Otherwise, set security/keystore to &quot;new&quot; to create a new key pair</source>
+        <translation>方案的密钥库不存在。如果集群已部署，请用 --from-nodes 获取。否则请将 security/keystore 设为 &quot;new&quot; 以创建新的密钥对</translation>
+    </message>
+    <message>
+        <source>Created a key pair, and entered its keystore in the plan. Keep %1 and %2 private, and back them up.</source>
+        <translation>已创建密钥对，并将其密钥库填入方案。请对 %1 和 %2 保密并备份。</translation>
+    </message>
+    <message>
+        <source>Run `das-setup keys` first, and use its files for each node. With --node, no key pair is created, because all nodes need the same one</source>
+        <translation>请先运行 `das-setup keys`，并将其文件用于每个节点。使用 --node 时不会创建密钥对，因为所有节点需要同一个</translation>
+    </message>
+    <message>
+        <source>Creates a keystore, its signing key and the certificate file for clients beside the plan, and enters the keystore in the plan. The first `bundle` or `deploy` does that too. Without a password for it, one is generated. If the plan has a keystore, its key is never replaced, but a PKCS12 file is copied into the JKS format. That and the renewal of a self-signed certificate need Java&apos;s keytool.</source>
+        <translation>在方案旁边创建密钥库、其签名密钥和供客户端使用的证书文件，并将密钥库填入方案。首次运行 `bundle` 或 `deploy` 时也会这样做。如果没有它的密码，则生成一个。如果方案已有密钥库，其密钥绝不会被替换，但 PKCS12 文件会被复制为 JKS 格式。该操作以及续期自签名证书需要 Java 的 keytool。</translation>
+    </message>
+    <message>
+        <source>It has the same defaults as a new cluster in the window. Replace its addresses and hosts with your own.</source>
+        <translation>其默认值与窗口中的新集群相同。请将其中的地址和主机替换为您自己的。</translation>
+    </message>
+    <message>
+        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove %4 from it</source>
+        <translation>缺少 %1，而集群已经有一个。请询问创建者，并使用 --secrets FILE 或 %3，或者恢复 %2。如果该方案是用于新集群的副本，请从中删除 %4</translation>
+    </message>
+    <message>
+        <source>Set %1 in the plan, so that your colleagues get no second password. The plan could not be saved: %2</source>
+        <translation>请在方案中设置 %1，以免同事得到第二个密码。无法保存方案：%2</translation>
+    </message>
+    <message>
+        <source>The plan now records which passwords exist. Give your colleagues this version, so that they get no second ones.</source>
+        <translation>方案现已记录哪些密码已存在。请把此版本交给同事，以免他们得到另一套密码。</translation>
+    </message>
+    <message>
+        <source>The certificate could not be created: %1</source>
+        <translation>无法创建证书：%1</translation>
+    </message>
+    <message>
+        <source>The signing key is damaged. Restore it from your backup</source>
+        <translation>签名密钥已损坏。请从备份中恢复</translation>
+    </message>
+    <message>
+        <source>Admit only nodes with the cluster password</source>
+        <translation>仅允许持有集群密码的节点加入</translation>
+    </message>
+    <message>
+        <source>Sets groupPassword in axis2.xml and spark.authenticate in spark-defaults.conf. Otherwise any host can join the cluster. All nodes must restart together.</source>
+        <translation>设置 axis2.xml 中的 groupPassword 和 spark-defaults.conf 中的 spark.authenticate。否则任何主机都能加入集群。所有节点必须一起重启。</translation>
+    </message>
+    <message>
+        <source>Cluster password</source>
+        <translation>集群密码</translation>
+    </message>
+    <message>
+        <source>Close the page of Spark&apos;s application</source>
+        <translation>关闭 Spark 应用页面</translation>
+    </message>
+    <message>
+        <source>Sets spark.ui.enabled in spark-defaults.conf. The page has no sign-in, and shows the keystore password.</source>
+        <translation>设置 spark-defaults.conf 中的 spark.ui.enabled。该页面无需登录，并会显示密钥库密码。</translation>
+    </message>
+    <message>
+        <source>Closing of Spark&apos;s page</source>
+        <translation>Spark 页面的关闭</translation>
+    </message>
+    <message>
+        <source>Close the servers that the cluster does not use</source>
+        <translation>关闭集群不使用的服务</translation>
+    </message>
+    <message>
+        <source>Turns off Spark&apos;s REST server, and Hazelcast&apos;s HTTP and memcache interfaces. They have no sign-in.</source>
+        <translation>关闭 Spark 的 REST 服务以及 Hazelcast 的 HTTP 和 memcache 接口。它们无需登录。</translation>
+    </message>
+    <message>
+        <source>Closing of unused servers</source>
+        <translation>未使用服务的关闭</translation>
+    </message>
+    <message>
+        <source>Close remote JMX</source>
+        <translation>关闭远程 JMX</translation>
+    </message>
+    <message>
+        <source>Sets StartRMIServer in jmx.xml. Clear this box if your monitoring uses JMX.</source>
+        <translation>设置 jmx.xml 中的 StartRMIServer。如果您的监控使用 JMX，请取消勾选。</translation>
+    </message>
+    <message>
+        <source>Closing of remote JMX</source>
+        <translation>远程 JMX 的关闭</translation>
+    </message>
+    <message>
+        <source>Close plain HTTP to other hosts</source>
+        <translation>对其他主机关闭明文 HTTP</translation>
+    </message>
+    <message>
+        <source>Sets the address of the HTTP connector in catalina-server.xml. Clear this box if a sender of events cannot use HTTPS.</source>
+        <translation>设置 catalina-server.xml 中 HTTP 连接器的地址。如果某个事件发送方无法使用 HTTPS，请取消勾选。</translation>
+    </message>
+    <message>
+        <source>Closing of plain HTTP</source>
+        <translation>明文 HTTP 的关闭</translation>
+    </message>
+    <message>
+        <source>Hide logs and data from other users of the hosts</source>
+        <translation>对主机上的其他用户隐藏日志和数据</translation>
+    </message>
+    <message>
+        <source>Starts the servers with the umask 027. A program that collects the logs must then be in the group of the server&apos;s user.</source>
+        <translation>以 umask 027 启动服务器。收集日志的程序必须属于服务器用户所在的组。</translation>
+    </message>
+    <message>
+        <source>Private logs and data</source>
+        <translation>私有日志和数据</translation>
+    </message>
+    <message>
+        <source>%1 must have at least %2 characters</source>
+        <translation>%1 必须至少有 %2 个字符</translation>
+    </message>
+    <message>
+        <source>The cluster&apos;s key pair is not created yet. Open the Review page, or run `das-setup keys`. If some nodes have it already, add --from-nodes</source>
+        <translation>集群的密钥对尚未创建。请打开“审阅”页面，或运行 `das-setup keys`。如果部分节点已有该密钥对，请加上 --from-nodes</translation>
+    </message>
+    <message>
+        <source>The cluster password changes.</source>
+        <translation>集群密码将更改。</translation>
+    </message>
+    <message>
+        <source>These bundles have another cluster password than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept cluster-password. Otherwise, create the bundles again with the cluster&apos;s password.</source>
+        <translation>这些节点包的集群密码与以下节点的文件或先前的节点包不同：%1。如果这是有意的，请告知其管理员使用 --accept cluster-password 安装。否则请用集群的密码重新创建节点包。</translation>
+    </message>
+    <message>
+        <source>Change the cluster password, which needs a stop of all nodes?</source>
+        <translation>是否更改集群密码？这需要停止所有节点。</translation>
+    </message>
+    <message>
+        <source>The nodes have another cluster password than this computer, and keep theirs.</source>
+        <translation>节点的集群密码与本机不同，将保留节点自己的密码。</translation>
+    </message>
+    <message>
+        <source>%1 cannot encrypt on the nodes</source>
+        <translation>%1 无法在节点上加密</translation>
+    </message>
+    <message>
+        <source>It offers the node&apos;s key, which the server refuses. To keep this driver, remove sslMode from the URL parameters.</source>
+        <translation>它会出示节点的密钥，而服务器会拒绝该密钥。要保留此驱动，请从 URL 参数中删除 sslMode。</translation>
+    </message>
+    <message>
+        <source>This needs the keystore password.</source>
+        <translation>这需要密钥库密码。</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s page shows the keystore password.</source>
+        <translation>Spark 页面会显示密钥库密码。</translation>
+    </message>
+    <message>
+        <source>Unused servers answer without a sign-in.</source>
+        <translation>未使用的服务无需登录即可响应。</translation>
+    </message>
+    <message>
+        <source>Hazelcast and Spark have no cluster password.</source>
+        <translation>Hazelcast 和 Spark 没有集群密码。</translation>
+    </message>
+    <message>
+        <source>JMX is open to other hosts.</source>
+        <translation>JMX 对其他主机开放。</translation>
+    </message>
+    <message>
+        <source>Plain HTTP is open to other hosts.</source>
+        <translation>明文 HTTP 对其他主机开放。</translation>
+    </message>
+    <message>
+        <source>Other users of a host can read the logs and the data.</source>
+        <translation>主机上的其他用户可以读取日志和数据。</translation>
+    </message>
+    <message>
+        <source>A receiver that systemd starts loses events.</source>
+        <translation>由 systemd 启动的接收器会丢失事件。</translation>
+    </message>
+    <message>
+        <source>The nodes have WSO2&apos;s published key.</source>
+        <translation>节点使用的是 WSO2 公开的密钥。</translation>
+    </message>
+    <message>
+        <source>The connection to MySQL is never encrypted.</source>
+        <translation>与 MySQL 的连接从不加密。</translation>
+    </message>
+    <message>
+        <source>The cluster lacks safe values that a new one has</source>
+        <translation>该集群缺少新集群所具有的安全值</translation>
+    </message>
+    <message>
+        <source>One full stop takes all of them. To enter them in the plan file, run `das-setup check --make-safe`.</source>
+        <translation>一次全部停止即可应用所有这些值。要将其填入方案文件，请运行 `das-setup check --make-safe`。</translation>
+    </message>
+    <message>
+        <source>Take all safe values</source>
+        <translation>采用所有安全值</translation>
+    </message>
+    <message>
+        <source>Add https://</source>
+        <translation>添加 https://</translation>
+    </message>
+    <message>
+        <source>The Subversion password would be sent without encryption</source>
+        <translation>Subversion 密码将以不加密的方式发送</translation>
+    </message>
+    <message>
+        <source>Use an https URL, or agree to plain HTTP. In the plan file, that is deploymentSync/allowPlainHttp.</source>
+        <translation>请使用 https URL，或同意使用明文 HTTP。在方案文件中对应 deploymentSync/allowPlainHttp。</translation>
+    </message>
+    <message>
+        <source>Send it over plain HTTP</source>
+        <translation>通过明文 HTTP 发送</translation>
+    </message>
+    <message>
+        <source>%1 is too old for Connector/J 8. Without encryption, the nodes can use %2 and the URL parameters %3</source>
+        <translation>%1 对 Connector/J 8 来说太旧。在不加密的情况下，节点可以使用 %2 和 URL 参数 %3</translation>
+    </message>
+    <message>
+        <source>Not tested: the plan does not allow a password over plain HTTP</source>
+        <translation>未测试：方案不允许通过明文 HTTP 发送密码</translation>
+    </message>
+    <message>
+        <source>Enter the cluster password</source>
+        <translation>请输入集群密码</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14888,6 +15092,14 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Enter the password that the cluster has.</source>
         <translation>请输入集群现有的密码。</translation>
     </message>
+    <message>
+        <source>The cluster password is saved in the keyring.</source>
+        <translation>集群密码已保存在密钥环中。</translation>
+    </message>
+    <message>
+        <source>The cluster password is saved in %1.</source>
+        <translation>集群密码已保存在 %1 中。</translation>
+    </message>
 </context>
 <context>
     <name>das::HelpPanel</name>
@@ -15747,6 +15959,14 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Make it private</source>
         <translation>设为私有</translation>
     </message>
+    <message>
+        <source>Cluster password</source>
+        <translation>集群密码</translation>
+    </message>
+    <message>
+        <source>Enter the cluster password</source>
+        <translation>请输入集群密码</translation>
+    </message>
 </context>
 <context>
     <name>das::NodeActions</name>
@@ -16180,6 +16400,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to show it. To replace it, click Change on the Security page.</source>
         <translation>设置 user-mgt.xml 中 AdminUser 的密码。按 Ctrl+E 可显示。如需替换，请在“安全”页面点击“更改”。</translation>
     </message>
+    <message>
+        <source>The nodes need this password to join Hazelcast and Spark. Press Ctrl+E to show it.</source>
+        <translation>节点需要此密码才能加入 Hazelcast 和 Spark。按 Ctrl+E 可显示。</translation>
+    </message>
 </context>
 <context>
     <name>das::PathList</name>
@@ -16481,6 +16705,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Do not use a pack that has been started: all nodes would share its node ID. You can plan without a pack, but not create bundles.</source>
         <translation>请勿使用启动过的产品包，否则所有节点会共用它的节点 ID。没有产品包也可以编写方案，但无法创建节点包。</translation>
+    </message>
+    <message>
+        <source>Choose a deployment pattern</source>
+        <translation>请选择部署模式</translation>
+    </message>
+    <message>
+        <source>With this product, a pair counts active sessions twice in their chart. One receiver counts right, but has no failover; for that, choose Custom.</source>
+        <translation>使用此产品时，双节点会在图表中把活动会话计算两次。单个接收器计数正确，但没有故障转移；如需如此，请选择“自定义”。</translation>
     </message>
 </context>
 <context>
@@ -16802,6 +17034,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Back up %1.</source>
         <translation>请备份 %1。</translation>
     </message>
+    <message>
+        <source>Back up %1 and %2.</source>
+        <translation>请备份 %1 和 %2。</translation>
+    </message>
 </context>
 <context>
     <name>das::ReviewArea</name>
@@ -16963,6 +17199,14 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Enter the password that the keystore has now. The keystore is not changed, and the previous password is kept with today&apos;s date.</source>
         <translation>请输入密钥库当前的密码。密钥库不会被更改，之前的密码会连同今天的日期一起保留。</translation>
     </message>
+    <message>
+        <source>Change the cluster password</source>
+        <translation>更改集群密码</translation>
+    </message>
+    <message>
+        <source>The nodes get it with the next change, for which all of them must stop together. The previous password is kept with today&apos;s date.</source>
+        <translation>节点将在下次变更时得到它，届时所有节点必须一起停止。先前的密码会连同今天的日期一起保留。</translation>
+    </message>
 </context>
 <context>
     <name>das::SecurityForm</name>
@@ -16983,16 +17227,24 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>管理员密码(&amp;P)</translation>
     </message>
     <message>
-        <source>Keep the present password or key, or use your own keystore</source>
-        <translation>保留现有密码或密钥，或使用自己的密钥库</translation>
-    </message>
-    <message>
         <source>Change...</source>
         <translation>更改...</translation>
     </message>
     <message>
         <source>Replaces the saved password. The previous one is kept.</source>
         <translation>替换已保存的密码。之前的密码会保留。</translation>
+    </message>
+    <message>
+        <source>Your own keystore, the cluster password, and JMX or other ports</source>
+        <translation>您自己的密钥库、集群密码，以及 JMX 或其他端口</translation>
+    </message>
+    <message>
+        <source>Cluster password</source>
+        <translation>集群密码</translation>
+    </message>
+    <message>
+        <source>It is generated on the Review page.</source>
+        <translation>它将在“审阅”页面生成。</translation>
     </message>
 </context>
 <context>
@@ -17638,10 +17890,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>%1 将属于 root，因此服务器将以 root 身份运行：请用 --owner 或“服务器运行用户”选择其他用户</translation>
     </message>
     <message>
-        <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster.closeEventPorts in the plan</source>
-        <translation>%1 将不再在服务器启动期间关闭事件端口：要保留此行为，请在方案中设置 cluster.closeEventPorts</translation>
-    </message>
-    <message>
         <source>%1:%2 does not respond (%3): check the firewall, and that the host is running</source>
         <translation>%1:%2 没有响应（%3）：请检查防火墙以及该主机是否在运行</translation>
     </message>
@@ -17784,6 +18032,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>this host does not have the address %1: correct the address of this node in the plan</source>
         <translation>此主机没有地址 %1：请在方案中更正此节点的地址</translation>
+    </message>
+    <message>
+        <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster/closeEventPorts in the plan</source>
+        <translation>%1 将不再在服务器启动期间关闭事件端口：如需保留，请在方案中设置 cluster/closeEventPorts</translation>
     </message>
 </context>
 <context>
@@ -18447,6 +18699,50 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Spark&apos;s default codec fails if /tmp is mounted with noexec</source>
         <translation>如果 /tmp 以 noexec 挂载，Spark 的默认编解码器会失败</translation>
+    </message>
+    <message>
+        <source>H2O reads and writes files without a sign-in. Only deep learning needs it</source>
+        <translation>H2O 无需登录即可读写文件。只有深度学习需要它</translation>
+    </message>
+    <message>
+        <source>Hazelcast&apos;s HTTP and memcache interfaces have no sign-in</source>
+        <translation>Hazelcast 的 HTTP 和 memcache 接口无需登录</translation>
+    </message>
+    <message>
+        <source>Only nodes with this password can join the cluster</source>
+        <translation>只有持有此密码的节点才能加入集群</translation>
+    </message>
+    <message>
+        <source>Only nodes with this password can use Spark</source>
+        <translation>只有持有此密码的节点才能使用 Spark</translation>
+    </message>
+    <message>
+        <source>Passwords from other hosts must not travel over plain HTTP</source>
+        <translation>来自其他主机的密码不得通过明文 HTTP 传输</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s REST server runs programs without a sign-in</source>
+        <translation>Spark 的 REST 服务无需登录即可运行程序</translation>
+    </message>
+    <message>
+        <source>Spark&apos;s other pages answer only this host</source>
+        <translation>Spark 的其他页面只响应本主机</translation>
+    </message>
+    <message>
+        <source>The cluster does not use remote JMX</source>
+        <translation>集群不使用远程 JMX</translation>
+    </message>
+    <message>
+        <source>The cluster password, from which a new node gets its own</source>
+        <translation>集群密码，新节点由此得到自己的密码</translation>
+    </message>
+    <message>
+        <source>The page of Spark&apos;s application shows the keystore password to everyone</source>
+        <translation>Spark 应用页面会向任何人显示密钥库密码</translation>
+    </message>
+    <message>
+        <source>The page of Spark&apos;s master could end the application without a sign-in</source>
+        <translation>Spark 主节点页面无需登录即可结束应用</translation>
     </message>
 </context>
 </TS>

@@ -38,6 +38,7 @@ das_add_model_library(plan
     sampleplan.cpp
     secrets.cpp
     secretsfile.cpp
+    securitysettings.cpp
     serverlists.cpp
     settingform.cpp
     settings.cpp
@@ -108,6 +109,7 @@ das_add_model_library(pack
     packproduct.cpp
     packsource.cpp
     partialhome.cpp
+    signingkey.cpp
     unpack.cpp
     vaultinspection.cpp
     ziparchive.cpp
@@ -115,7 +117,7 @@ das_add_model_library(pack
 )
 target_link_libraries(das_pack
     PUBLIC das_support das_plan das_document das_profile PkgConfig::LIBZIP
-    PRIVATE das_resources PkgConfig::LIBARCHIVE)
+    PRIVATE das_resources PkgConfig::LIBARCHIVE PkgConfig::LIBCRYPTO)
 
 das_add_model_library(network
     blockingsocket.cpp

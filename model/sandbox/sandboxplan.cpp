@@ -2,8 +2,8 @@
 
 #include "base/network/directsocket.h"
 #include "base/pack/jardownloads.h"
+#include "base/plan/planvalues.h"
 #include "base/plan/sampleplan.h"
-#include "base/plan/timezones.h"
 #include "setup/services/hosts/localports.h"
 
 #include <QFileInfo>
@@ -82,11 +82,8 @@ ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &pack, cons
 {
     ClusterPlan plan = samplePlan(Pattern::MinimumHa, profile.id);
     plan.source = pack;
-    plan.eventStore.innoDb = true;
     plan.name = u"Sandbox"_s;
     plan.cluster.domain = u"sandbox.domain"_s;
-    plan.cluster.timeZone = kRecommendedTimeZone;
-    plan.security.hasCustomAdminPassword = true;
     plan.connection().host = kSandboxDatabaseAndSvnAddress;
     plan.connection().port = 0;
     plan.connection().user = u"das"_s;
@@ -99,6 +96,7 @@ ClusterPlan sandboxPlan(const ProductProfile &profile, const QString &pack, cons
         node.hostName = node.managementHostName = node.ip;
         node.home = folder + u'/' + node.id;
     }
+    useDefaultSettings(plan);
     useFreePorts(plan, profile);
     return plan;
 }

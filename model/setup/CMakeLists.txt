@@ -51,6 +51,7 @@ das_add_model_library(rules
     packrules.cpp
     portrules.cpp
     ruletools.cpp
+    safevalues.cpp
     sparkrules.cpp
     sshrules.cpp
     stockrules.cpp
@@ -107,6 +108,7 @@ das_add_model_library(output
     nodeinstructions.cpp
     nodeneeds.cpp
     nodescript.cpp
+    portguard.cpp
     recordtext.cpp
     rootfiles.cpp
     runbook.cpp

@@ -43,7 +43,6 @@ echo "Checking that missing programs are named"
 export DAS_SETUP_MYSQL_PASSWORD=sample DAS_SETUP_SVN_PASSWORD=sample
 expect_missing_program ssh das-setup import admin@192.0.2.11
 expect_missing_program ssh das-setup deploy sample/sample.dasplan --user admin --yes
-expect_missing_program keytool env DAS_SETUP_KEYSTORE_PASSWORD=sample-password das-setup keys sample/sample.dasplan
 expect_missing_program mariadbd das-setup sandbox sandbox --once
 unset DAS_SETUP_MYSQL_PASSWORD DAS_SETUP_SVN_PASSWORD
 

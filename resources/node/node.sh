@@ -44,7 +44,8 @@ Usage: sh node.sh COMMAND [OPTION...]
   start      Checks the host, lets an earlier node go first, starts the server, and waits until it has started.
   stop       Stops the server, and waits until it has ended.
   status     Shows the installed bundle, whether the server runs, and whether it must restart. It also says which
-             receiver is active, and looks for the faults that a restart can leave in the index and in Spark.
+             receiver is active, and looks for the faults that a restart can leave in the index, in Spark and in
+             the firewall.
 
   --accept NAME       With install, undo or start: overrides the refusal that ends with [NAME], if it offers that.
   --check             With install or undo: lists the settings and files that would change, and changes nothing.
@@ -337,7 +338,7 @@ run_status() {
     fi
     read_settings "$record"
     report_bundle
-    grep -v -e '  das-setup/' -e '[.]jar$' -e START-HERE -e '  UPDATE[.]txt$' "$checksums" |
+    grep -s -v -e '  das-setup/' -e '[.]jar$' -e START-HERE -e '  UPDATE[.]txt$' "$checksums" |
         sha256sum -c 2>/dev/null |
         sed -n 's/: FAILED.*/ was edited or is missing. The next bundle will not replace it unasked./p'
     find_server
@@ -350,6 +351,9 @@ run_status() {
         status_code=1
     fi
     if ! check_server; then
+        status_code=1
+    fi
+    if ! check_event_ports; then
         status_code=1
     fi
     return "$status_code"

@@ -10,6 +10,7 @@
             hazelcast-xml="true" ha-ports-follow-offset="true" port-offset="1" heap-size="1024m"
             spark-master="local" ha-persistence="true" single-mode=""
             node-id-files="repository/conf/analytics/my-node-id.dat"
+            spark-loads-filters="false"
             user-data-source="WSO2UM_DB" registry-data-source="WSO2REG_DB"/>
     <use part="platform"/>
     <use part="portal"/>

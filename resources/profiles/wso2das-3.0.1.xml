@@ -10,6 +10,7 @@
             spark-master="local" ha-persistence="false" single-mode="SingleNode"
             node-id-files="repository/conf/analytics/my-node-id.dat"
             spark-local-ip="false"
+            spark-loads-filters="false"
             user-data-source="WSO2_DAS_UM" registry-data-source="WSO2_DAS_REG"/>
     <use part="platform"/>
     <use part="purged-tables-das"/>

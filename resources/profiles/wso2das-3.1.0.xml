@@ -14,6 +14,7 @@
     <use part="spark-dispatcher"/>
     <use part="machine-learner"/>
     <use part="portal"/>
+    <use part="h2o"/>
     <use part="purged-tables-das"/>
     <use part="statistics"/>
     <use part="tasks"/>

@@ -14,6 +14,7 @@
     <use part="platform"/>
     <use part="spark-dispatcher"/>
     <use part="portal"/>
+    <use part="h2o"/>
     <use part="purged-tables-das"/>
     <use part="statistics"/>
     <use part="start-delay"/>

@@ -9,6 +9,7 @@
 #include "support/testmain.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 
 using namespace Qt::StringLiterals;
 
@@ -167,6 +168,9 @@ void TestPlanJson::version_1_plan_gets_one_connection_named_mysql()
     plan.eventProcessor.persistsState = true;
     plan.connection().name = u"mysql"_s;
     plan.connection().urlOptions.clear();
+    plan.deploymentSync.url.replace("https:"_L1, "http:"_L1);
+    plan.deploymentSync.allowsPlainHttp = plan.cluster.closesEventPorts = true;
+    plan.security.closesSparkPage = plan.security.closesUnusedServers = true;
     for (const SharedDatabase &shared : sharedDatabases())
         if (shared.isNeededBy(plan))
             (plan.databases.*shared.member).connection = u"mysql"_s;
@@ -183,7 +187,22 @@ void TestPlanJson::version_2_plan_with_every_key_is_read_whole()
         readFile(test::testSourcesFolder() + u"/data/plans/version2.dasplan"_s).value();
     const Result<ClusterPlan> plan = planFromJson(json, u"x.dasplan"_s);
     QVERIFY_OK(plan);
-    QCOMPARE(planToJson(*plan), json);
+    // Format 3 adds keys to these objects, and keeps all others as they are.
+    QJsonObject expected = QJsonDocument::fromJson(json).object();
+    const auto add = [&expected](const QString &section, const QVariantMap &members) {
+        QVariantMap values = expected[section].toObject().toVariantMap();
+        values.insert(members);
+        expected[section] = QJsonObject::fromVariantMap(values);
+    };
+    expected[u"version"_s] = 3;
+    add(u"deploymentSync"_s, {{u"allowPlainHttp"_s, true}});
+    add(u"security"_s, {{u"ownClusterLogin"_s, false},
+                        {u"closeSparkPage"_s, false}, // The plan has an imported node.
+                        {u"closeUnusedServers"_s, false},
+                        {u"closeJmx"_s, false},
+                        {u"closePlainHttp"_s, false},
+                        {u"privateFiles"_s, false}});
+    QCOMPARE(QJsonDocument::fromJson(planToJson(*plan)).object(), expected);
 }
 
 void TestPlanJson::event_store_may_be_called_mysql_in_versions_1_and_2()
@@ -334,8 +353,8 @@ void TestPlanJson::invalid_plan_is_refused_with_its_line_data()
     addRow("format missing", sampleJsonWithout("\"format\""), u"1: format: is missing"_s);
     addRow("other format", sampleJsonWith("das-setup-plan", "ova"),
            u"2: format: \"ova\" is not valid; use \"das-setup-plan\""_s);
-    addRow("later version", sampleJsonWith("\"version\": 1,", "\"version\": 3,"),
-           u"3: version: 3 is not supported; this program supports versions up to 2"_s);
+    addRow("later version", sampleJsonWith("\"version\": 1,", "\"version\": 4,"),
+           u"3: version: 4 is not supported; this program supports versions up to 3"_s);
     addRow("version as text", sampleJsonWith("\"version\": 1,", "\"version\": \"1\","),
            u"3: version: must be a whole number"_s);
     addRow("version missing", sampleJsonWithout("\"version\""), u"1: version: is missing"_s);
@@ -382,8 +401,6 @@ void TestPlanJson::invalid_plan_is_refused_with_its_line_data()
            u"56: nodes/0/roles/1: must be \"receiver\", \"indexer\""_s);
     addRow("port of a node as text", sampleJsonWith("\"port\": 4000", "\"port\": \"4000\""),
            u"58: nodes/0/port: must be a whole number"_s);
-    addRow("port of a node missing", sampleJsonWithout("\"port\": 4000"),
-           u"54: nodes/0/port: is missing"_s);
     addRow(
         "password",
         sampleJsonWith("\"user\": \"root\",", "\"user\": \"root\", \"password\": \"s3cret\","),
@@ -393,8 +410,8 @@ void TestPlanJson::invalid_plan_is_refused_with_its_line_data()
            u"59: nodes/0/svnPassword: a plan cannot contain a password"_s);
     for (const char *key :
          {"product", "pattern", "host", "user", "users", "registry", "metrics", "processedData",
-          "hbaseMaster", "zookeeperPort", "url", "appendTenantId", "autoCommitNode", "masterCount",
-          "id", "roles", "ip", "hostName", "managementHostName"})
+          "hbaseMaster", "url", "appendTenantId", "autoCommitNode", "masterCount", "id", "roles",
+          "ip", "hostName", "managementHostName"})
         QTest::addRow("%s missing", key) << sampleJsonWithout(QByteArray("\"") + key + "\":")
                                          << QLatin1StringView(key) + u": is missing"_s;
 }

@@ -24,6 +24,9 @@ QJsonObject completePlan()
     plan.databases.eventStore.name = u"events"_s;
     plan.deploymentSync.clientJars = {u"svnkit.jar"_s};
     plan.cluster.wellKnownMembers = Role::Receiver;
+    plan.cluster.timeZone = u"UTC"_s;
+    plan.spark.compressionCodec = u"lzf"_s;
+    plan.security.keystore = u"cluster.jks"_s;
     return QJsonDocument::fromJson(planToJson(plan)).object();
 }
 
@@ -127,6 +130,11 @@ private slots:
             const QJsonValue modifiedPlan = withValueAt(originalPlan, path, sampleValue);
             const QByteArray json = toJsonBytes(modifiedPlan);
             const Result<ClusterPlan> parsed = planFromJson(json, u"x.dasplan"_s);
+            if (parsed && sampleValue.isNull()) { // Each optional setting may be null.
+                QVERIFY(planFromJson(
+                    toJsonBytes(withValueAt(originalPlan, path, QJsonValue::Undefined)), {}));
+                continue;
+            }
             const bool hasExpectedType = originalValue.type() == sampleValue.type() &&
                                          (!sampleValue.isDouble() || isInt(sampleValue));
             QVERIFY2(hasExpectedType || !parsed,
@@ -139,9 +147,13 @@ private slots:
             if (parsed) {
                 const QJsonObject roundTrippedPlan =
                     QJsonDocument::fromJson(planToJson(*parsed)).object();
-                const QString keyWithDefault = u"eventProcessor/persistence"_s;
-                QCOMPARE(withValueAt(roundTrippedPlan, keyWithDefault, true),
-                         withValueAt(modifiedPlan, keyWithDefault, true));
+                // An empty text is saved as null, and an empty object with its defaults.
+                const QJsonValue saved = valueAt(roundTrippedPlan, path);
+                const bool isEquivalent = (saved.isNull() && sampleValue == QString()) ||
+                                          (saved.isObject() && sampleValue.isObject() &&
+                                           (path == "security"_L1 || path == "eventProcessor"_L1));
+                QCOMPARE(QJsonValue(roundTrippedPlan),
+                         isEquivalent ? withValueAt(modifiedPlan, path, saved) : modifiedPlan);
                 continue;
             }
             const Error error = parsed.error();
@@ -160,7 +172,9 @@ private slots:
     /// Removing a key causes an error, unless the key has a default.
     void only_optional_keys_may_be_omitted()
     {
-        QStringList optionalKeys{u"cluster/failoverSeconds"_s,
+        QStringList optionalKeys{u"cluster/closeEventPorts"_s,
+                                 u"cluster/failoverSeconds"_s,
+                                 u"cluster/timeZone"_s,
                                  u"cluster/wellKnownMembers"_s,
                                  u"connections/main/driverClass"_s,
                                  u"connections/main/driverJar"_s,
@@ -173,14 +187,22 @@ private slots:
                                  u"eventProcessor/persistence"_s,
                                  u"eventStore/dfsDataDir"_s,
                                  u"eventStore/hdfs"_s,
+                                 u"eventStore/innoDb"_s,
                                  u"eventStore/znodeParent"_s,
+                                 u"eventStore/zookeeperPort"_s,
                                  u"hosts"_s,
                                  u"nodes/0/database"_s,
+                                 u"nodes/0/port"_s,
                                  u"nodes/0/portOffset"_s,
                                  u"nodes/1/database"_s,
+                                 u"nodes/1/port"_s,
                                  u"nodes/1/portOffset"_s,
+                                 u"security"_s,
                                  u"source"_s,
+                                 u"spark/compressionCodec"_s,
                                  u"spark/symbolicLink"_s};
+        for (const QString &key : completePlan()[u"security"_s].toObject().keys())
+            optionalKeys.append(u"security/"_s + key);
         for (const QString &key : completePlan()[u"databases"_s].toObject().keys())
             // The JSON reader accepts a database without a name; validation reports that later.
             if (key != u"local"_s)

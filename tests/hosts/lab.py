@@ -252,7 +252,7 @@ class Lab:
                     spark=dict(masterCount=1, symbolicLink='/opt/link'))
         plan['cluster']['javaHome'] = '/opt/java'
         plan['connections']['main'].update(host=SERVICES_ADDRESS, user=database_user, driverJar=str(driver))
-        plan['deploymentSync'].update(url=f'http://{SERVICES_ADDRESS}/svn/das', autoCommitNode=hosts[0].name)
+        plan['deploymentSync'].update(url=f'http://{SERVICES_ADDRESS}/svn/das', allowPlainHttp=True, autoCommitNode=hosts[0].name)
         (folder / 'lab.dasplan').write_text(json.dumps(plan, indent=1))
         return folder / 'lab.dasplan'
 

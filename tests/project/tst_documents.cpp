@@ -81,7 +81,6 @@ QList<ClusterPlan> newPlans()
     QList<ClusterPlan> plans;
     for (const ProductProfile &profile : builtInProfiles()) {
         for (const Pattern pattern : profile.patterns) {
-            plans.append(createExamplePlan(pattern, profile.id));
             if (pattern != Pattern::Custom) // The window gives that pattern no nodes.
                 plans.append(createInitialPlan(pattern, profile.id));
         }
@@ -165,34 +164,30 @@ private slots:
                  "write it anew: DAS_SETUP_RECORD=1 ctest -R tst_documents");
     }
 
-    /// A row states a default in one of two forms, so that no statement escapes the comparison.
+    /// A row states a default in one form, so that no statement escapes the comparison.
     void stated_defaults_are_those_of_plans()
     {
         const QString page = textWithoutCode(kPlanFileReferencePage);
-        const QString defaultPattern = u"The default is `([^`]*)`"_s;
-        const QString newPlanPattern = u"New plans have `([^`]*)`"_s;
+        const QString defaultPattern = u"[Tt]he default is `([^`]*)`"_s;
         ClusterPlan planWithoutKeys;
         planWithoutKeys.nodes.append(NodePlan());
-        const QList<ClusterPlan> plans = newPlans();
+        useDefaultSettings(planWithoutKeys);
         int count = 0;
         for (const PlanKey &key : planKeys()) {
             const QString row = allCaptures(page, u"^(\\| `%1` \\|.*)$"_s.arg(key.path)).value(0);
             const QStringList defaults = allCaptures(row, defaultPattern);
-            const QStringList newValues = allCaptures(row, newPlanPattern);
             // The default of another program, such as "Spark's default", is not that of a plan.
-            QVERIFY2(allCaptures(row, u"(?i)((?<!'s )default|new plan)"_s).size() ==
-                         defaults.size() + newValues.size(),
+            QVERIFY2(allCaptures(row, u"(?i)((?<!'s )default(?! depends)|new plan)"_s).size() ==
+                         defaults.size(),
                      qPrintable(row));
-            for (const QString &value : defaults)
-                QVERIFY2(documentedValue(planWithoutKeys, key.path) == value, qPrintable(row));
-            for (const QString &value : newValues) {
-                for (const ClusterPlan &plan : plans)
+            for (const QString &value : defaults) {
+                for (const ClusterPlan &plan : newPlans() << planWithoutKeys)
                     QVERIFY2(documentedValue(plan, key.path) == value,
                              qPrintable(plan.product + u": "_s + row));
             }
-            count += int(defaults.size() + newValues.size());
+            count += int(defaults.size());
         }
-        QVERIFY(count > 10);
+        QVERIFY(count > 20);
     }
 
     void every_database_is_documented()

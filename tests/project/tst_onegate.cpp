@@ -320,13 +320,11 @@ class TestOneGate : public QObject {
 
     /// Verifies that each way to deploy in the window is blocked by its `errors`, and by no others.
     /// The window must also list a `mistake` in the files, unless a page has its own place for it.
-    static void verifyWindow(const QString &planFile, QStringList errors, const Rule &mistake)
+    static void verifyWindow(const QString &planFile, const QStringList &errors,
+                             const Rule &mistake)
     {
         test::WizardDriver driver;
         QVERIFY_OK(driver.session().open(planFile));
-        errors.removeIf([](const QString &id) {
-            return findRule(id)->flags.testFlag(IssueFlag::PendingKeystore);
-        });
         driver.wizard().goToStep(u"review"_s);
         QTRY_COMPARE(errorIds(driver.session().issues().ofRules()), errors);
         if (mistake.flags.testFlag(IssueFlag::AboutFiles) &&

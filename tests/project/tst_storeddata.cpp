@@ -62,8 +62,21 @@ class TestStoredData : public QObject {
                               path(u"bundles"_s));
     }
 
+    /// Refuses the safe values that a plan of format 2 gets, so that they change no node.
+    void keepServersOpen() const
+    {
+        VERIFY_STORED_RUN(
+            shell(
+                uR"(sed -i '/"closeSparkPage"/d; s/"security": {/&\n"closeSparkPage": false, "closeUnusedServers": false,/' orders.dasplan)"_s),
+            0, "");
+        VERIFY_STORED_RUN(
+            shell(
+                uR"(sed -i '/"closeEventPorts"/d; s/"cluster": {/&\n"closeEventPorts": false,/' orders.dasplan)"_s),
+            0, "");
+    }
     void enlargeHeap() const
     {
+        keepServersOpen();
         VERIFY_STORED_RUN(shell(uR"(sed -i 's/"2g"/"3g"/' orders.dasplan)"_s), 0, "");
     }
     /// Creates the next set, and unzips the bundle of node1 into "new".
@@ -125,6 +138,29 @@ private slots:
             readFile(path(u"keyring-entries.txt"_s)).value());
     }
 
+    void migrated_plan_only_closes_what_nobody_uses()
+    {
+        const QByteArray storedPlan = readFile(planFile()).value();
+        unzipNextBundle();
+        QCOMPARE(namedSettings(), "  Page of Spark's application: not recorded -> off\n"
+                                  "  REST server of Spark: not recorded -> off\n"
+                                  "  HTTP interface of Hazelcast: not recorded -> off\n"_ba);
+        VERIFY_STORED_RUN(shell(u"sh new/das-setup/node.sh install --home folders/node1"_s), 0,
+                          "uses the change from its next start");
+        VERIFY_STORED_RUN(
+            shell(u"cmp orders.jks folders/node1/repository/resources/security/wso2carbon.jks"_s),
+            0, "");
+        QCOMPARE(readFile(planFile()).value(), storedPlan);
+        VERIFY_STORED_RUN(run(u"check"_s), 0, "security.safe-values");
+    }
+
+    void self_signed_certificate_is_renewed_without_a_signing_key()
+    {
+        VERIFY_STORED_RUN(run(u"keys"_s, {u"--renew"_s}), 0, "also accept this one");
+        QVERIFY(!QFileInfo::exists(path(u"orders-signing.key"_s)));
+        VERIFY_STORED_RUN(run(u"deploy"_s, {u"--local"_s, u"--yes"_s}), 0, "");
+    }
+
     void next_set_is_compared_with_the_zips_and_joins_their_list()
     {
         enlargeHeap();
@@ -161,6 +197,7 @@ private slots:
 
     void folders_are_up_to_date_and_each_deployment_can_be_undone()
     {
+        keepServersOpen();
         VERIFY_STORED_RUN(run(u"diff"_s), 0, "files to change: 0");
         QCOMPARE(readChangesOfFolder(path(u"folders/node1"_s)).size(), 2);
         enlargeHeap();
@@ -201,6 +238,7 @@ private slots:
         QFETCH(const QByteArray, lines);
         VERIFY_STORED_RUN(
             shell(u"sed -i '%1' folders/node1/das-setup/node.txt"_s.arg(editOfRecord)), 0, "");
+        keepServersOpen();
         ClusterPlan changed = plan();
         changed.spark.symbolicLink = u"/opt/link"_s;
         QVERIFY_OK(writeFile(planFile(), planToJson(changed), kPublicFileMode));
@@ -240,14 +278,6 @@ private slots:
         QVERIFY(!QFileInfo::exists(path(u"interrupted/das-setup-work"_s)));
         VERIFY_STORED_RUN(shell(u"diff -r interrupted/repository folders/node1/repository"_s), 0,
                           "");
-    }
-
-    void failed_test_still_counts()
-    {
-        const QString data = QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation);
-        VERIFY_STORED_RUN(
-            shell(u"mkdir -p '%1'; cp -R home/.local/share/das-setup '%1'"_s.arg(data)), 0, "");
-        VERIFY_STORED_RUN(bundle(), 2, "--accept failed-test");
     }
 
     void window_finds_its_settings()

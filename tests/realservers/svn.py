@@ -89,7 +89,7 @@ def run():
             number = len(world.rows)
             repository, *subfolders = path.split('/')
             url = '/'.join([base + repository + scheme, *subfolders])
-            plan = world.write_plan(f'svn{number}', deploymentSync__url=url, deploymentSync__user=user)
+            plan = world.write_plan(f'svn{number}', deploymentSync__url=url, deploymentSync__user=user, deploymentSync__allowPlainHttp=True)
             # Run das-setup's connection test before the real SVN client, because the client creates missing repository
             # folders and the test would then no longer find them missing.
             test_result = world.test_connection(plan, 'svn')

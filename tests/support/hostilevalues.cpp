@@ -150,7 +150,7 @@ const QList<PlanTextField> &planTextFields()
          {}},
         {"deploymentSync/url",
          [](ClusterPlan &plan, const QString &value) { plan.deploymentSync.url = value; },
-         u"http://svn.example.org/"_s,
+         u"https://svn.example.org/"_s,
          {}},
         {"deploymentSync/user",
          [](ClusterPlan &plan, const QString &value) { plan.deploymentSync.user = value; },

@@ -14,7 +14,7 @@ struct WizardInputValues {
     QString hbaseHostsEntries = QStringLiteral("192.0.2.167 hbase1.example.com 192.0.2.172 "
                                                "hbase3.example.com 192.0.2.168 hbase2.example.com");
     QStringList addresses = {}; ///< The IP addresses of the nodes.
-    QString svnRepositoryUrl = QStringLiteral("http://svn.example.com/svn/das300rc_repo");
+    QString svnRepositoryUrl = QStringLiteral("https://svn.example.com/svn/das300rc_repo");
     QString svnUser = QStringLiteral("das");
     QString svnPassword = QStringLiteral("Svn-s3cret");
 };

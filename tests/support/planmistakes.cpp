@@ -224,7 +224,7 @@ QList<Mistake> mistakes()
     addIpv6Row("eventStore/hbaseMaster", u"[2001:db8::5]:60000"_s);
     addIpv6Row("eventStore/hdfs", u"hdfs://[2001:db8::5]:9000"_s);
     addIpv6Row("hosts/hbase1.example.com", u"2001:db8::5"_s);
-    addIpv6Row("deploymentSync/url", u"http://[2001:db8::5]/svn/das"_s);
+    addIpv6Row("deploymentSync/url", u"https://[2001:db8::5]/svn/das"_s);
     addIpv6Row("spark/master", u"spark://[2001:db8::5]:7077"_s);
     addRow("error node.ip.not-ip nodes/0/ip",
            [](ClusterPlan &plan) { plan.nodes[0].ip = u"192.0.2"_s; });
@@ -501,11 +501,13 @@ QList<Mistake> mistakes()
     addRow("error sync.url.scheme deploymentSync/url",
            [](ClusterPlan &plan) { plan.deploymentSync.url = u"git://svn.example.com/das"_s; });
     addRow("error sync.url.placeholder deploymentSync/url", [](ClusterPlan &plan) {
-        plan.deploymentSync.url = u"http://xxx.xx.x/svn/das300rc_repo"_s;
+        plan.deploymentSync.url = u"https://xxx.xx.x/svn/das300rc_repo"_s;
     });
     addRow("error sync.url.credentials deploymentSync/url", [](ClusterPlan &plan) {
-        plan.deploymentSync.url = u"http://das:x@svn.example.com/das"_s;
+        plan.deploymentSync.url = u"https://das:x@svn.example.com/das"_s;
     });
+    addRow("error sync.url.plain-http deploymentSync/url",
+           [](ClusterPlan &plan) { plan.deploymentSync.url = u"HTTP://svn.example.com/das"_s; });
     addRow("warning sync.user.missing deploymentSync/user",
            [](ClusterPlan &plan) { plan.deploymentSync.user.clear(); });
     addRow("error sync.commit-node.missing deploymentSync/autoCommitNode",

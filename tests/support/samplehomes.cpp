@@ -95,6 +95,7 @@ ClusterPlan asImported(ClusterPlan plan)
 {
     plan.source.clear();
     plan.hosts.clear();
+    plan.cluster.closesEventPorts = true;
     for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
         plan.nodes[i].importedFrom = plan.nodes[i].home;
         plan.nodes[i].importedSettings = optionalSettingsOfNode(plan, i);

@@ -262,6 +262,20 @@ Result<> updatePlanFile(const QString &planFile, const std::function<void(Cluste
         });
 }
 
+void askAboutPlainHttp(DeploymentInput &input, CommandContext &context)
+{
+    DeploymentSyncPlan &sync = input.plan.deploymentSync;
+    if (!usesPlainHttp(sync) || sync.allowsPlainHttp ||
+        !context.askYesNo(
+            Text::tr("Send the Subversion password over plain HTTP, without encryption?")))
+        return;
+    sync.allowsPlainHttp = true;
+    const auto allow = [](ClusterPlan &plan) { plan.deploymentSync.allowsPlainHttp = true; };
+    if (const Result<> saved = updatePlanFile(input.planFile, allow); !saved)
+        context.printMessage(
+            Text::tr("The answer could not be saved: %1").arg(saved.error().text()));
+}
+
 Result<> enterKeystoreInPlanFile(const DeploymentInput &input, const QString &keystore)
 {
     if (keystore == input.plan.security.keystore)

@@ -152,6 +152,10 @@ QJsonObject issueToJson(const Issue &issue);
 /// Applies `edit` to the plan in `planFile`, and saves it. The plan is read from disk again,
 /// because loadPlan() has made all its paths absolute, and they must not be saved in that form.
 Result<> updatePlanFile(const QString &planFile, const std::function<void(ClusterPlan &)> &edit);
+/// Asks on a terminal whether the Subversion password may go to an http:// URL, unless the plan
+/// says so already. A yes is entered in `input` and in the plan file.
+void askAboutPlainHttp(DeploymentInput &input, CommandContext &context);
+
 /// Saves the path `keystore` in the plan file of `input`, unless the plan already has it.
 Result<> enterKeystoreInPlanFile(const DeploymentInput &input, const QString &keystore);
 

@@ -183,6 +183,12 @@ Result<KeyPair> saveKeystore(const DeploymentInput &input, const NodeKeystore &k
             ? Result<>()
             : saveSecretForPlan(context.planFile(), kKeystorePasswordName, keystore.password);
     return savedPassword
+        .and_then([&] {
+            return keystore.clusterPassword.isEmpty()
+                       ? Result<>()
+                       : saveSecretForPlan(context.planFile(), kClusterPasswordName,
+                                           keystore.clusterPassword);
+        })
         .and_then([&] { return saveKeystoreOfNodes(input.plan, input.planFile, keystore.bytes); })
         .and_then([&input](const KeyPair &keyPair) {
             return enterKeystoreInPlanFile(input, keyPair.keystore).transform([&keyPair] {
@@ -213,16 +219,19 @@ void fetchKeystore(CommandContext &context)
                              ? Text::tr("Its password could not be read from carbon.xml.")
                              : Text::tr("Its password was saved in %1.")
                                    .arg(secretsFilePathForPlan(input->planFile)));
+    if (!keystore->clusterPassword.isEmpty())
+        context.printMessage(Text::tr("The cluster password was saved in %1.")
+                                 .arg(secretsFilePathForPlan(input->planFile)));
     context.print(Text::tr("Keystore: %1").arg(keyPair->keystore));
     context.print(Text::tr("Certificate: %1").arg(certificatePathForKeystore(keyPair->keystore)));
 }
 
 void extendKeysCommand(Command &command)
 {
-    const CommandOption fromNodes{
-        u"--from-nodes"_s, OptionKind::Flag,
-        Text::tr("Fetches the keystore and its password from a node over SSH, and saves both "
-                 "beside the plan")};
+    const CommandOption fromNodes{u"--from-nodes"_s, OptionKind::Flag,
+                                  Text::tr("Fetches the keystore, its password and the cluster "
+                                           "password from a node over SSH, and saves them "
+                                           "beside the plan")};
     command.insertOptionsBefore(u"--secrets"_s, QList{fromNodes} + sshOptions());
     command.run = [createKeyPair = command.run](CommandContext &context) {
         if (context.hasFlag(u"--from-nodes"_s))

@@ -1,10 +1,12 @@
 #include "cli/setup/commands.h"
 
+#include "base/plan/secretsfile.h"
 #include "base/support/oneline.h"
 #include "base/support/text.h"
 #include "cli/frame/acceptrisks.h"
 #include "cli/frame/interruption.h"
 #include "cli/setup/fetchjars.h"
+#include "cli/setup/keyscommand.h"
 #include "cli/setup/printreadiness.h"
 #include "cli/setup/secretsource.h"
 #include "cli/setup/sharedsteps.h"
@@ -94,6 +96,8 @@ Result<BundleResult> createBundlesOnTerminal(const DeploymentInput &input,
              [&](const PasswordRequest &passwords) {
                  return requestPasswords(passwords, input, true, context);
              },
+         .createKeyPair =
+             [&context](DeploymentInput &pending) { return createFirstKeyPair(pending, context); },
          .acceptRisks =
              [&context](const QList<Risk> &risks) { return acceptRisks(risks, context); },
          .acceptFailedTests =
@@ -126,7 +130,7 @@ void runBundle(CommandContext &context)
         return;
     }
     context.printWrittenPaths(result->paths);
-    recordAdminPasswordInPlan(context);
+    recordPasswordsInPlanFile(generatedPasswordNames(input.plan), context);
     replaceSavedPasswords(result->input, context);
     printCreatedBundles(*result, context.text(u"--out"_s), input.plan.security.adminPasswordExists,
                         context);

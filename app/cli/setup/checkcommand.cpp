@@ -3,6 +3,7 @@
 #include "base/pack/jardownloads.h"
 #include "base/support/text.h"
 #include "cli/setup/secretsource.h"
+#include "setup/rules/safevalues.h"
 
 #include <algorithm>
 
@@ -23,9 +24,31 @@ Issue missingPackIssue(const QString &path)
             {Text::tr("Enter the path of the zip from WSO2"), {}}};
 }
 
+/// Enters the safe values that the cluster lacks in the plan file, and prints what each one ends.
+Result<> takeSafeValues(const DeploymentInput &input, const CommandContext &context)
+{
+    const PackInspectionResults files = inspectPlan(input).files;
+    const QStringList faults = findMissingSafeValues(input.plan, files).faults;
+    if (faults.isEmpty())
+        return {};
+    const auto takeValues = [&files](ClusterPlan &plan) {
+        plan = findMissingSafeValues(plan, files).safePlan;
+    };
+    return updatePlanFile(input.planFile, takeValues).transform([&] {
+        context.printMessage(Text::tr("The plan was changed. Its next deployment ends this:"));
+        for (const QString &fault : faults)
+            context.printMessage(u"  "_s + fault);
+    });
+}
+
 void runCheck(CommandContext &context)
 {
     std::optional<DeploymentInput> input = loadPlan(context.planFile(), context);
+    if (input && context.hasFlag(u"--make-safe"_s)) {
+        if (const Result<> taken = takeSafeValues(*input, context); !taken)
+            return context.reportError(ExitFailure, taken.error());
+        input = loadPlan(context.planFile(), context);
+    }
     if (!input)
         return;
     const bool hasKeystore = hasKeystoreFile(input->plan);
@@ -74,7 +97,11 @@ Command checkCommand()
                  "it. Exit "
                  "code 1: an error was found."),
         {u"das-setup check orders.dasplan"_s},
-        {planOption(), secretsOption(),
+        {planOption(),
+         {u"--make-safe"_s, OptionKind::Flag,
+          Text::tr(
+              "First enters in the plan the safe values that an older or imported cluster lacks")},
+         secretsOption(),
          jsonOption(u"rule, severity, where, message, detail, fix"_s)},
         runCheck};
 }

@@ -82,6 +82,8 @@ std::optional<WritablePlan> loadPlanToWrite(PlanUse use,
     std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
     if (!input || !loadStoredSecrets(*input, context))
         return std::nullopt;
+    if (!context.hasFlag(u"--dry-run"_s))
+        askAboutPlainHttp(*input, context);
     std::optional<PackInspectionResults> files = requireValidPlan(*input, use, context);
     if (!files || !requireKnownNode(*input, context) ||
         (use == PlanUse::Folders && !requireFolders(*input, context)))

@@ -1,9 +1,10 @@
 #include "cli/setup/commands.h"
 
-#include "base/pack/keytool.h"
 #include "base/support/text.h"
+#include "cli/setup/keyscommand.h"
 #include "cli/setup/secretsource.h"
 #include "setup/keys/keypair.h"
+#include "setup/keys/plankeystore.h"
 
 #include <QFileInfo>
 
@@ -25,7 +26,7 @@ Result<> checkCertificateHostNamesAreValid(const DeploymentInput &input)
     return {};
 }
 
-/// Fails if the key pair cannot be created or renewed, for example because keytool is missing. The
+/// Fails if the key pair cannot be created or renewed. The
 /// keystore is not opened, so its password is not needed yet.
 Result<> checkKeyPairPrerequisites(const DeploymentInput &input, CertificateRenewal renewal)
 {
@@ -37,11 +38,10 @@ Result<> checkKeyPairPrerequisites(const DeploymentInput &input, CertificateRene
         return fail(
             Text::tr(
                 "The plan's keystore does not exist. If the cluster is deployed, fetch it with "
-                "--from-nodes. Otherwise, remove security/keystore from the plan to "
+                "--from-nodes. Otherwise, set security/keystore to \"new\" to "
                 "create a new key pair"),
             keystore);
-    return checkCertificateHostNamesAreValid(input).and_then(
-        [] { return findKeytool().transform([](const QString & /*path*/) {}); });
+    return checkCertificateHostNamesAreValid(input);
 }
 
 /// Returns the password of the plan's keystore. If the plan has no keystore yet and no password is
@@ -66,8 +66,10 @@ void printKeystoreOutcome(const ClusterPlan &planBefore, const KeyPair &keyPair,
                           CertificateRenewal renewal, const CommandContext &context)
 {
     if (!hasKeystoreFile(planBefore))
-        context.printMessage(Text::tr("Created a key pair, and entered its keystore in the plan. "
-                                      "Keep the keystore private, and back it up."));
+        context.printMessage(
+            Text::tr("Created a key pair, and entered its keystore in the plan. "
+                     "Keep %1 and %2 private, and back them up.")
+                .arg(keyPair.keystore, signingKeyPathForKeystore(keyPair.keystore)));
     else if (keyPair.keystore != planBefore.security.keystore)
         context.printMessage(
             Text::tr("Copied the keystore into the JKS format, and entered the copy in the plan."));
@@ -110,6 +112,24 @@ void printKeyPair(const ClusterPlan &plan, const KeyPair &keyPair, const Command
     context.suggestNextCommand(u"check"_s);
 }
 
+/// Calls ensureKeyPairExists(), and enters the keystore in the plan file. New files are removed
+/// again if that fails.
+Result<KeyPair> ensureKeyPairInPlanFile(const DeploymentInput &input, const QString &password,
+                                        CertificateRenewal renewal)
+{
+    Result<KeyPair> keyPair = ensureKeyPairExists(input.plan, input.planFile, password, renewal);
+    if (!keyPair)
+        return keyPair;
+    const QString &keystore = keyPair->keystore;
+    const Result<> entered = enterKeystoreInPlanFile(input, keystore);
+    if (entered)
+        return keyPair;
+    for (const QString &path :
+         {keystore, certificatePathForKeystore(keystore), signingKeyPathForKeystore(keystore)})
+        QFile::remove(path);
+    return std::unexpected(entered.error());
+}
+
 void runKeys(CommandContext &context)
 {
     const std::optional<DeploymentInput> input = loadPlan(context.planFile(), context);
@@ -124,17 +144,11 @@ void runKeys(CommandContext &context)
         return context.reportError(ExitUsage, password.error());
     const std::optional<ServerCertificate> previousCertificate =
         renewal == CertificateRenewal::Renew
-            ? inspectKeystoreFile(input->plan.security.keystore, *password).certificate
+            ? readPlanKeystore(input->plan, *password).value_or(PlanKeystore()).certificateToTrust()
             : std::nullopt;
-    const Result<KeyPair> keyPair =
-        ensureKeyPairExists(input->plan, input->planFile, *password, renewal);
+    const Result<KeyPair> keyPair = ensureKeyPairInPlanFile(*input, *password, renewal);
     if (!keyPair)
         return context.reportError(ExitFailure, keyPair.error());
-    if (const Result<> entered = enterKeystoreInPlanFile(*input, keyPair->keystore); !entered) {
-        QFile::remove(keyPair->keystore);
-        QFile::remove(certificatePathForKeystore(keyPair->keystore));
-        return context.reportError(ExitFailure, entered.error());
-    }
     printKeystoreOutcome(input->plan, *keyPair, renewal, context);
     DeploymentInput used = *input;
     used.plan.security.keystore = keyPair->keystore;
@@ -148,14 +162,36 @@ void runKeys(CommandContext &context)
 
 } // namespace
 
+Result<> createFirstKeyPair(DeploymentInput &input, const CommandContext &context)
+{
+    if (!selectsAllNodes(input.plan, context))
+        return fail(
+            Text::tr("Run `das-setup keys` first, and use its files for each node. With "
+                     "--node, no key pair is created, because all nodes need the same one"));
+    const Result<QString> password = input.secrets.contains(kKeystorePasswordName)
+                                         ? input.secrets.value(kKeystorePasswordName)
+                                         : generateAndSavePassword(kKeystorePasswordName, context);
+    if (!password)
+        return std::unexpected(password.error());
+    return ensureKeyPairInPlanFile(input, *password, CertificateRenewal::Keep)
+        .transform([&](const KeyPair &keyPair) {
+            printKeystoreOutcome(input.plan, keyPair, CertificateRenewal::Keep, context);
+            input.plan.security.keystore = keyPair.keystore;
+            input.secrets.insert(kKeystorePasswordName, *password);
+        });
+}
+
 Command keysCommand()
 {
     return {u"keys"_s,
             Text::tr("Creates the cluster's key pair, or renews its certificate"),
-            Text::tr("Creates a keystore and its certificate file beside the plan, and enters the "
-                     "keystore in the plan. Without a password for it, one is generated. If the "
+            Text::tr("Creates a keystore, its signing key and the certificate file for clients "
+                     "beside the plan, and enters the "
+                     "keystore in the plan. The first `bundle` or `deploy` does that too. Without "
+                     "a password for it, one is generated. If the "
                      "plan has a keystore, its key is never replaced, but a PKCS12 file is copied "
-                     "into the JKS format. This command needs Java's keytool."),
+                     "into the JKS format. That and the renewal of a self-signed certificate need "
+                     "Java's keytool."),
             {u"das-setup keys orders.dasplan"_s, u"das-setup keys orders.dasplan --renew"_s},
             {planOption(),
              {u"--renew"_s, OptionKind::Flag,

@@ -1,7 +1,9 @@
 #include "cli/setup/rundeployment.h"
 
+#include "base/plan/secretsfile.h"
 #include "base/support/text.h"
 #include "cli/frame/acceptrisks.h"
+#include "cli/setup/keyscommand.h"
 #include "cli/setup/printreadiness.h"
 #include "cli/setup/secretsource.h"
 #include "setup/output/linediff.h"
@@ -150,6 +152,8 @@ RunCallbacks TerminalRun::callbacks(const DeploymentInput &input)
             [this, &input](const PasswordRequest &passwords) {
                 return requestPasswords(passwords, input, m_style.isOffline, m_context);
             },
+        .createKeyPair =
+            [this](DeploymentInput &pending) { return createFirstKeyPair(pending, m_context); },
         .confirmTakeOver =
             [this](const QString &holder) { return confirmTakeOver(holder, m_context); },
         .reportReview = [this](const Review &review) { printReview(review, m_context); },
@@ -216,7 +220,7 @@ bool hasDeployedNodes(const DeploymentResult &result, DeploymentKind kind)
 void recordPasswordsOfRun(const DeploymentInput &input, const DeploymentResult &result,
                           const CommandContext &context)
 {
-    recordAdminPasswordInPlan(context);
+    recordPasswordsInPlanFile(generatedPasswordNames(input.plan), context);
     // A node whose files were restored has its previous passwords again.
     if (std::ranges::any_of(result.nodes, [](const NodeProgress &node) {
             return node.step >= DeploymentStep::Configured && node.step <= DeploymentStep::Joined;

@@ -2,9 +2,9 @@
 
 #include "base/pack/packsource.h"
 #include "base/plan/planjson.h"
+#include "base/plan/planvalues.h"
 #include "base/plan/sampleplan.h"
 #include "base/plan/secretsfile.h"
-#include "base/plan/timezones.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/text.h"
 #include "setup/output/samplepackzip.h"
@@ -69,10 +69,7 @@ void runSample(CommandContext &context)
     // The sample pack comes with the cluster of the blog that it was modelled on.
     ClusterPlan plan =
         folder.isEmpty() ? createExamplePlan(*pattern, productId) : samplePlan(*pattern, productId);
-    plan.eventStore.innoDb = true;
-    plan.spark.compressionCodec = kRecommendedSparkCodec;
-    plan.cluster.timeZone = kRecommendedTimeZone;
-    plan.security.hasCustomAdminPassword = true;
+    useDefaultSettings(plan);
     if (const QString clusterName = context.text(u"--name"_s); !clusterName.isEmpty())
         nameNewCluster(plan, clusterName);
     if (folder.isEmpty())
@@ -99,8 +96,7 @@ Command sampleCommand()
     return {
         u"sample"_s,
         Text::tr("Prints a complete sample plan"),
-        Text::tr("It has the same defaults as a new cluster in the window, except for the key "
-                 "pair, which `das-setup keys` creates. Replace its addresses "
+        Text::tr("It has the same defaults as a new cluster in the window. Replace its addresses "
                  "and hosts with your own."),
         {u"das-setup sample > orders.dasplan"_s,
          u"das-setup sample --pattern minimum-ha --name orders > orders.dasplan"_s},

@@ -50,12 +50,13 @@ private:
     bool m_isStdinTerminal = false;
 };
 
-/// Returns true for the SSH, administrator and keystore passwords. readSecrets() returns these
-/// passwords only if its caller lists them. It prompts for them only if they are listed as
+/// Returns true for the SSH, administrator, keystore and cluster passwords. readSecrets() returns
+/// these passwords only if its caller lists them. It prompts for them only if they are listed as
 /// required.
 bool isPasswordLoadedOnDemand(const QString &name)
 {
-    return name == kSshPasswordName || name == kAdminPasswordName || name == kKeystorePasswordName;
+    return name == kSshPasswordName || name == kAdminPasswordName ||
+           name == kKeystorePasswordName || name == kClusterPasswordName;
 }
 
 /// Returns whether to prompt the user for an optional password. Returns false for the password of
@@ -167,34 +168,33 @@ QStringList passwordNamesOfFurtherUsers(const ClusterPlan &plan)
     return databasePasswordNames(plan).sliced(1) + perDatabasePasswordNames(plan);
 }
 
-/// Obtains the WSO2 administrator's password when none is stored. For a new cluster, generates a
-/// password. If the cluster already has one, or if the other nodes may get theirs on another
-/// computer, prompts the user for it, and fails if none is entered.
-Result<QString> obtainAdminPassword(const ClusterPlan &plan, bool isFirstPassword,
-                                    const CommandContext &context)
+/// Obtains the administrator's password or the cluster password when none is stored. For a new
+/// cluster, generates it. If the cluster already has one, or if the other nodes may get theirs on
+/// another computer, prompts the user for it, and fails if none is entered.
+Result<QString> obtainSharedPassword(const QString &name, const ClusterPlan &plan,
+                                     bool isFirstPassword, const CommandContext &context)
 {
-    const bool coversAllNodes = std::ranges::all_of(
-        plan.nodes, [&context](const NodePlan &node) { return context.selectsNode(node.id); });
-    if (isFirstPassword && coversAllNodes)
-        return generateAndSavePassword(kAdminPasswordName, context)
-            .transform([&](const QString &password) {
-                recordAdminPasswordInPlan(context);
-                return password;
-            });
-    if (const std::optional<QString> password = promptForPassword(kAdminPasswordName, context))
+    if (isFirstPassword && selectsAllNodes(plan, context))
+        return generateAndSavePassword(name, context).transform([&](const QString &password) {
+            recordPasswordsInPlanFile({name}, context);
+            return password;
+        });
+    if (const std::optional<QString> password = promptForPassword(name, context))
         return *password;
+    const QLatin1StringView variable(environmentVariableForPassword(name));
     if (isFirstPassword)
         return fail(
             Text::tr("Choose a value for %1, and pass it for each node with --secrets FILE or %2. "
                      "With --node, none is generated, because all nodes need the same one")
-                .arg(kAdminPasswordName, QLatin1StringView(kAdminPasswordVariable)));
+                .arg(name, variable));
     return fail(
         Text::tr(
             "%1 is missing, and the cluster has one already. Ask whoever has created it, and use "
             "--secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, "
-            "remove security/adminLoginExists from it")
-            .arg(kAdminPasswordName, secretsFilePathForPlan(context.planFile()),
-                 QLatin1StringView(kAdminPasswordVariable)));
+            "remove %4 from it")
+            .arg(name, secretsFilePathForPlan(context.planFile()), variable,
+                 name == kAdminPasswordName ? "security/adminLoginExists"_L1
+                                            : "security/clusterLoginExists"_L1));
 }
 
 /// Returns false unless the plan's keystore is on this computer, and `password` may be its own.
@@ -284,24 +284,36 @@ Result<QString> generateAndSavePassword(const QString &name, const CommandContex
     });
 }
 
-void recordAdminPasswordInPlan(const CommandContext &context)
+bool selectsAllNodes(const ClusterPlan &plan, const CommandContext &context)
+{
+    return std::ranges::all_of(
+        plan.nodes, [&context](const NodePlan &node) { return context.selectsNode(node.id); });
+}
+
+void recordPasswordsInPlanFile(const QStringList &names, const CommandContext &context)
 {
     const QString file = context.planFile();
-    const SecurityPlan security =
+    ClusterPlan stored =
         readRegularFile(file)
             .and_then([&file](const QByteArray &json) { return planFromJson(json, file); })
-            .value_or(ClusterPlan())
-            .security;
-    if (!security.hasCustomAdminPassword || security.adminPasswordExists)
+            .value_or(ClusterPlan());
+    const ClusterPlan before = stored;
+    if (!recordPasswords(stored, names))
         return;
     const Result<> saved =
-        updatePlanFile(file, [](ClusterPlan &plan) { plan.security.adminPasswordExists = true; });
-    context.printMessage(
-        saved ? Text::tr("The plan now records that the administrator's password exists. Give your "
-                         "colleagues this version, so that they get no second password.")
-              : Text::tr("Set security/adminLoginExists in the plan, so that your colleagues get "
-                         "no second administrator's password. The plan could not be saved: %1")
-                    .arg(saved.error().text()));
+        updatePlanFile(file, [&names](ClusterPlan &plan) { recordPasswords(plan, names); });
+    QStringList keys;
+    if (stored.security.adminPasswordExists != before.security.adminPasswordExists)
+        keys.append(u"security/adminLoginExists"_s);
+    if (stored.security.clusterPasswordExists != before.security.clusterPasswordExists)
+        keys.append(u"security/clusterLoginExists"_s);
+    if (!saved)
+        context.printMessage(Text::tr("Set %1 in the plan, so that your colleagues get no second "
+                                      "password. The plan could not be saved: %2")
+                                 .arg(keys.join(u", "_s), saved.error().text()));
+    else if (!before.security.adminPasswordExists && !before.security.clusterPasswordExists)
+        context.printMessage(Text::tr("The plan now records which passwords exist. Give your "
+                                      "colleagues this version, so that they get no second ones."));
 }
 
 void replaceSavedPasswords(const DeploymentInput &input, const CommandContext &context)
@@ -352,7 +364,8 @@ bool loadAdminPassword(DeploymentInput &input, CommandContext &context)
 bool loadStoredSecrets(DeploymentInput &input, CommandContext &context)
 {
     QStringList names = missingRequiredPasswordNames(input.plan, {}) +
-                        passwordNamesOfFurtherUsers(input.plan) + QStringList(kAdminPasswordName);
+                        passwordNamesOfFurtherUsers(input.plan) + QStringList(kAdminPasswordName) +
+                        generatedPasswordNames(input.plan);
     names.removeDuplicates();
     const Result<Secrets> secrets =
         readPassedSecrets(context.text(u"--secrets"_s), names, input.plan, context)
@@ -367,23 +380,28 @@ Result<Secrets> requestPasswords(const PasswordRequest &request, const Deploymen
                                  bool isOffline, const CommandContext &context)
 {
     QStringList names = request.names;
-    const bool needsAdminPassword = names.removeOne(kAdminPasswordName);
+    QStringList sharedNames{kAdminPasswordName, kClusterPasswordName};
+    sharedNames.removeIf([&names](const QString &name) { return !names.removeOne(name); });
     QStringList optionalNames =
         request.offersFurtherUsers ? passwordNamesOfFurtherUsers(input.plan) : QStringList();
     optionalNames.removeIf([&input](const QString &name) { return input.secrets.contains(name); });
     Result<Secrets> secrets = readSecrets({}, names, input.plan, context, optionalNames);
-    if (!secrets || !needsAdminPassword)
+    if (!secrets)
         return secrets;
-    return obtainAdminPassword(input.plan, request.mayGenerateAdminPassword, context)
-        .transform([&](const QString &password) {
-            if (isOffline && request.mayGenerateAdminPassword)
-                context.printMessage(Text::tr(
-                    "This password has no effect if the user database already has an "
-                    "administrator. This command does not connect to it, but `das-setup test` "
-                    "does"));
-            secrets->insert(kAdminPasswordName, password);
-            return *secrets;
-        });
+    for (const QString &name : std::as_const(sharedNames)) {
+        const bool isFirstPassword = request.generatableNames.contains(name);
+        const Result<QString> password =
+            obtainSharedPassword(name, input.plan, isFirstPassword, context);
+        if (!password)
+            return std::unexpected(password.error());
+        if (name == kAdminPasswordName && isOffline && isFirstPassword)
+            context.printMessage(
+                Text::tr("This password has no effect if the user database already has an "
+                         "administrator. This command does not connect to it, but `das-setup test` "
+                         "does"));
+        secrets->insert(name, *password);
+    }
+    return secrets;
 }
 
 } // namespace das

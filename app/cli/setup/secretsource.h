@@ -12,8 +12,8 @@ namespace das {
 /// Fails if a required password is not found. Fails if `secretsFile` is unreadable, invalid or
 /// accessible to other users. The error never contains a password.
 ///
-/// The result contains the passwords of the SSH user, the administrator and the keystore only if
-/// `requiredNames` or `optionalPasswordNames` lists them.
+/// The result contains the passwords of the SSH user, the administrator, the keystore and the
+/// cluster only if `requiredNames` or `optionalPasswordNames` lists them.
 Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requiredNames,
                             const ClusterPlan &plan, const CommandContext &context,
                             const QStringList &optionalPasswordNames = {});
@@ -22,11 +22,14 @@ Result<Secrets> readSecrets(const QString &secretsFile, const QStringList &requi
 /// the path of that file. Fails if the file cannot be written.
 Result<QString> generateAndSavePassword(const QString &name, const CommandContext &context);
 
-/// Sets SecurityPlan::adminPasswordExists in the plan file if the plan has its own administrator's
-/// password. Call it once that password has been generated or used. A failure is only printed.
-void recordAdminPasswordInPlan(const CommandContext &context);
+/// Returns false if --node leaves out a node of `plan`.
+bool selectsAllNodes(const ClusterPlan &plan, const CommandContext &context);
 
-/// Makes the administrator's and the keystore's password of `input` the saved ones, if the user has
+/// Applies recordPasswords() to the plan file. Call it once the passwords `names` have been
+/// generated or used. A failure is only printed.
+void recordPasswordsInPlanFile(const QStringList &names, const CommandContext &context);
+
+/// Makes the generatedPasswordNames() of `input` the saved ones, if the user has
 /// passed them and others are saved for the plan. Those are kept with the date. Call it once the
 /// passwords have gone into an output, so that the next output does not bring back the old ones. A
 /// failure is only printed.
@@ -50,8 +53,8 @@ bool loadAdminPassword(DeploymentInput &input, CommandContext &context);
 /// failure, prints the error, sets the exit code to ExitUsage and returns false.
 bool loadStoredSecrets(DeploymentInput &input, CommandContext &context);
 
-/// Prompts for the passwords that a deployment lacks. The administrator's password is generated and
-/// saved instead if `request` allows that. A command that `isOffline` cannot see whether that has
+/// Prompts for the passwords that a deployment lacks. Those that `request` names for it are
+/// generated and saved instead. A command that `isOffline` cannot see whether that has
 /// an effect, and says so. Fails if a required password is not entered.
 Result<Secrets> requestPasswords(const PasswordRequest &request, const DeploymentInput &input,
                                  bool isOffline, const CommandContext &context);

@@ -24,6 +24,7 @@ QString commandForFix(SuggestedFix fix)
 {
     switch (fix) {
     case SuggestedFix::Encrypt:
+    case SuggestedFix::UseOlderDriver:
         return Text::tr("Enter them as urlOptions of the connection in the plan");
     case SuggestedFix::EncryptWithNewDriver:
         return Text::tr("Enter them as driverJar and urlOptions of the connection in the plan, and "
@@ -206,6 +207,8 @@ void runProbe(CommandContext &context)
     if (!timeout)
         return context.reportError(ExitUsage, timeout.error());
     std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
+    if (input && services.testFlag(ServiceId::Subversion))
+        askAboutPlainHttp(*input, context);
     if (!input ||
         !loadSecrets(*input, requiredPasswordNames(services, input->plan), context,
                      {kAdminPasswordName, kKeystorePasswordName}) ||

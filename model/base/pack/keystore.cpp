@@ -5,6 +5,7 @@
 #include "base/support/sha256.h"
 
 #include <QCryptographicHash>
+#include <QRandomGenerator>
 #include <QtEndian>
 
 #include <algorithm>
@@ -229,15 +230,15 @@ bool readJksEntry(BinaryReader &reader, QList<KeystoreEntry> &entries)
                         type == kJksPrivateKeyEntry};
     reader.readNumber<quint64>(); // Skip the creation time.
     if (entry.isPrivateKey)
-        reader.readLengthPrefixedBytes<quint32>(); // Skip the encrypted key.
+        entry.encryptedKey = reader.readLengthPrefixedBytes<quint32>().toByteArray();
     const quint32 chainLength = entry.isPrivateKey ? reader.readNumber<quint32>() : 1;
     for (quint32 i = 0; i < chainLength && !reader.hasFailed(); ++i) {
         reader.readLengthPrefixedBytes<quint16>(); // Skip the certificate type.
         const QByteArrayView certificate = reader.readLengthPrefixedBytes<quint32>();
-        // Only the first certificate of a chain is kept, because it is the key's own certificate.
-        // The later ones belong to the certificate authorities that issued it.
-        if (i == 0)
-            entry.certificate = parseDerCertificate(certificate);
+        // The first certificate of a chain is the key's own. Each later one has issued the one
+        // before.
+        if (i < 2)
+            (i == 0 ? entry.certificate : entry.issuer) = parseDerCertificate(certificate);
     }
     entry.bytes = entryStart.chopped(reader.unreadBytes().size()).toByteArray();
     entries.append(entry);
@@ -250,14 +251,87 @@ QByteArray lengthPrefixedBytes(const QByteArray &bytes)
     return bigEndianBytes(Number(bytes.size())) + bytes;
 }
 
-/// Returns the checksum with which a JKS file ends (facts: vault, keystore format).
-QByteArray jksChecksum(const QByteArray &content, const QString &password)
+/// Returns the SHA-1 hash of `password` in UTF-16, followed by `bytes`.
+QByteArray hashWithPassword(const QString &password, const QByteArray &bytes)
 {
     QByteArray prefix;
     for (const QChar character : password)
         prefix += bigEndianBytes(quint16(character.unicode()));
-    return QCryptographicHash::hash(QByteArray(prefix + "Mighty Aphrodite" + content),
-                                    QCryptographicHash::Sha1);
+    return QCryptographicHash::hash(QByteArray(prefix + bytes), QCryptographicHash::Sha1);
+}
+
+/// Returns the checksum with which a JKS file ends (facts: vault, keystore format).
+QByteArray jksChecksum(const QByteArray &content, const QString &password)
+{
+    return hashWithPassword(password, "Mighty Aphrodite" + content);
+}
+
+QByteArray jksFile(const QByteArrayList &entries, const QString &password)
+{
+    const QByteArray bytes = bigEndianBytes(kJksMagicNumber) + bigEndianBytes(kJksVersion) +
+                             bigEndianBytes(quint32(entries.size())) + entries.join();
+    return bytes + jksChecksum(bytes, password);
+}
+
+/// Returns the beginning of an entry. Its creation time is 0, so that equal entries have equal
+/// bytes.
+QByteArray jksEntryHeader(quint32 type, const QString &alias)
+{
+    return bigEndianBytes(type) + lengthPrefixedBytes<quint16>(alias.toUtf8()) +
+           bigEndianBytes(quint64(0));
+}
+
+QByteArray jksCertificate(const QByteArray &der)
+{
+    return lengthPrefixedBytes<quint16>("X.509") + lengthPrefixedBytes<quint32>(der);
+}
+
+QByteArray jksKeyEntry(const QString &alias, const QByteArray &encryptedKey,
+                       const QByteArrayList &chain)
+{
+    QByteArray bytes = jksEntryHeader(kJksPrivateKeyEntry, alias) +
+                       lengthPrefixedBytes<quint32>(encryptedKey) +
+                       bigEndianBytes(quint32(chain.size()));
+    for (const QByteArray &certificate : chain)
+        bytes += jksCertificate(certificate);
+    return bytes;
+}
+
+/// Encrypts or decrypts a private key with the cipher of JKS, whose key stream is a chain of
+/// hashes.
+QByteArray withKeyStream(QByteArray bytes, QByteArray salt, const QString &password)
+{
+    for (qsizetype i = 0; i < bytes.size(); ++i) {
+        if (i % kJksChecksumSize == 0)
+            salt = hashWithPassword(password, salt);
+        bytes[i] = char(bytes[i] ^ salt[i % kJksChecksumSize]);
+    }
+    return bytes;
+}
+
+/// Returns `pkcs8` as the EncryptedPrivateKeyInfo of a JKS entry.
+QByteArray encryptedPrivateKey(const QByteArray &pkcs8, const QString &password)
+{
+    QByteArray salt;
+    while (salt.size() < kJksChecksumSize)
+        salt += bigEndianBytes(QRandomGenerator::system()->generate());
+    // DER gives a length from 256 to 65535 as 0x82 and two bytes, and an RSA key has such a length.
+    const QByteArray octets =
+        "\x04\x82" + lengthPrefixedBytes<quint16>(salt + withKeyStream(pkcs8, salt, password) +
+                                                  hashWithPassword(password, pkcs8));
+    // The algorithm is 1.3.6.1.4.1.42.2.17.1.1, without parameters.
+    const QByteArray algorithm = QByteArray::fromHex("300e060a2b060104012a021101010500");
+    return "\x30\x82" + lengthPrefixedBytes<quint16>(algorithm + octets);
+}
+
+/// Returns the private key `alias`, or an empty entry.
+KeystoreEntry findKeyEntry(const QByteArray &keystore, const QString &alias)
+{
+    for (const KeystoreEntry &entry : readJksEntries(keystore).value_or(QList<KeystoreEntry>())) {
+        if (entry.isPrivateKey && entry.alias.compare(alias, Qt::CaseInsensitive) == 0)
+            return entry;
+    }
+    return {};
 }
 
 } // namespace
@@ -268,6 +342,13 @@ bool ServerCertificate::hasWso2Subject() const
     constexpr QByteArrayView kOrganizationOid = "\x55\x04\x0A"; // 2.5.4.10
     return hasNameAttribute(subject, kCommonNameOid, "localhost") &&
            hasNameAttribute(subject, kOrganizationOid, "WSO2");
+}
+
+bool ServerCertificate::isIssuedBySigningKey() const
+{
+    constexpr QByteArrayView kOrganizationalUnitOid = "\x55\x04\x0B"; // 2.5.4.11
+    return hasNameAttribute(issuer, kOrganizationalUnitOid,
+                            QByteArrayView(kSigningKeyUnit.data(), kSigningKeyUnit.size()));
 }
 
 bool ServerCertificate::isValidFor(const QString &name) const
@@ -303,11 +384,48 @@ std::optional<QList<KeystoreEntry>> readJksEntries(const QByteArray &keystore)
 
 std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore, const QString &alias)
 {
-    for (const KeystoreEntry &entry : readJksEntries(keystore).value_or(QList<KeystoreEntry>())) {
-        if (entry.isPrivateKey && entry.alias.compare(alias, Qt::CaseInsensitive) == 0)
-            return entry.certificate;
-    }
-    return std::nullopt;
+    return findKeyEntry(keystore, alias).certificate;
+}
+
+std::optional<ServerCertificate> signingCertificate(const QByteArray &keystore,
+                                                    const QString &alias)
+{
+    const KeystoreEntry key = findKeyEntry(keystore, alias);
+    return key.certificate && key.certificate->isIssuedBySigningKey() ? key.issuer : std::nullopt;
+}
+
+bool isPrivateKeyPasswordCorrect(const QByteArray &keystore, const QString &alias,
+                                 const QString &password)
+{
+    const KeystoreEntry key = findKeyEntry(keystore, alias);
+    BinaryReader file(key.encryptedKey);
+    BinaryReader fields(readDerValue(file).content);
+    readDerValue(fields); // Skip the algorithm.
+    const QByteArray octets = readDerValue(fields).content.toByteArray();
+    if (octets.size() <= 2 * kJksChecksumSize)
+        return false;
+    const QByteArray pkcs8 =
+        withKeyStream(octets.sliced(kJksChecksumSize).chopped(kJksChecksumSize),
+                      octets.first(kJksChecksumSize), password);
+    return octets.endsWith(hashWithPassword(password, pkcs8));
+}
+
+QByteArray keystoreWithKey(const QByteArray &pkcs8, const QByteArrayList &chain,
+                           const QString &password)
+{
+    return jksFile({jksKeyEntry(kDefaultKeyAlias, encryptedPrivateKey(pkcs8, password), chain)},
+                   password);
+}
+
+QByteArray withCertificateChain(const QByteArray &keystore, const QString &alias,
+                                const QByteArrayList &chain, const QString &password)
+{
+    QByteArrayList entries;
+    for (const KeystoreEntry &entry : readJksEntries(keystore).value_or(QList<KeystoreEntry>()))
+        entries.append(entry.isPrivateKey && entry.alias == alias
+                           ? jksKeyEntry(alias, entry.encryptedKey, chain)
+                           : entry.bytes);
+    return jksFile(entries, password);
 }
 
 bool isOwnKeystore(const QByteArray &keystore)
@@ -352,15 +470,11 @@ QByteArray truststoreWithCertificate(const QList<KeystoreEntry> &entries,
     QString alias = kDefaultKeyAlias;
     for (int number = 2; std::ranges::count(entries, alias, &KeystoreEntry::alias) > 0; ++number)
         alias = kDefaultKeyAlias + QString::number(number);
-    QByteArray bytes = bigEndianBytes(kJksMagicNumber) + bigEndianBytes(kJksVersion) +
-                       bigEndianBytes(quint32(entries.size() + 1));
+    QByteArrayList bytes;
     for (const KeystoreEntry &entry : entries)
-        bytes += entry.bytes;
-    const quint64 creationTime = 0;
-    bytes += bigEndianBytes(kJksCertificateEntry) + lengthPrefixedBytes<quint16>(alias.toUtf8()) +
-             bigEndianBytes(creationTime) + lengthPrefixedBytes<quint16>("X.509") +
-             lengthPrefixedBytes<quint32>(certificate.der);
-    return bytes + jksChecksum(bytes, password);
+        bytes.append(entry.bytes);
+    bytes.append(jksEntryHeader(kJksCertificateEntry, alias) + jksCertificate(certificate.der));
+    return jksFile(bytes, password);
 }
 
 } // namespace das

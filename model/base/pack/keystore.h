@@ -1,8 +1,8 @@
 #pragma once
 
 /// \file
-/// Reads the public part of Java keystores in the JKS format, and adds certificates to truststores.
-/// Private keys are never decrypted here. pack/keytool.h does everything that needs one.
+/// Reads and writes Java keystores and truststores in the JKS format (facts: vault, keystore
+/// format). pack/signingkey.h creates the keys and certificates for them.
 
 #include <QByteArray>
 #include <QDateTime>
@@ -18,6 +18,9 @@ inline constexpr qint64 kExpiryWarningDays = 90;
 inline constexpr QLatin1StringView kDefaultKeyAlias{"wso2carbon"};
 /// The password of the keystore and of the truststore in every product pack.
 inline constexpr QLatin1StringView kDefaultKeystorePassword{"wso2carbon"};
+
+/// The organizational unit in the certificate of each signing key that DAS Setup creates.
+inline constexpr QLatin1StringView kSigningKeyUnit{"DAS Setup signing key"};
 
 /// The TLS certificate that a server presents to its clients.
 struct ServerCertificate {
@@ -35,6 +38,12 @@ struct ServerCertificate {
     QStringList names = {};
 
     bool isSelfSigned() const { return subject == issuer; }
+    /// Returns true if a signing key of DAS Setup has issued the certificate. That includes the
+    /// certificate of the signing key itself.
+    bool isIssuedBySigningKey() const;
+    /// Returns true if DAS Setup can renew the certificate, because no foreign authority has issued
+    /// it.
+    bool isRenewable() const { return isSelfSigned() || isIssuedBySigningKey(); }
     /// Returns true if the subject has CN=localhost and O=WSO2, as all of WSO2's default
     /// certificates do. Users also choose that subject for their own keys, so it justifies only a
     /// warning.
@@ -55,6 +64,9 @@ struct KeystoreEntry {
     /// certificate cannot be parsed.
     std::optional<ServerCertificate> certificate = {};
     QByteArray bytes = {}; ///< The raw bytes of this entry in the keystore file.
+    /// The certificate that has issued that of the private key, if the entry has one.
+    std::optional<ServerCertificate> issuer = {};
+    QByteArray encryptedKey = {};
 };
 
 /// Returns the entries of a JKS keystore. No password is needed because JKS does not encrypt
@@ -65,6 +77,24 @@ std::optional<QList<KeystoreEntry>> readJksEntries(const QByteArray &keystore);
 /// there is no such key or the keystore has another format.
 std::optional<ServerCertificate> serverCertificate(const QByteArray &keystore,
                                                    const QString &alias);
+
+/// Returns the certificate of the signing key that has issued that of the private key `alias`.
+/// Returns std::nullopt if no signing key of DAS Setup has.
+std::optional<ServerCertificate> signingCertificate(const QByteArray &keystore,
+                                                    const QString &alias);
+
+/// Returns true if `password` decrypts the private key `alias` of a JKS keystore.
+bool isPrivateKeyPasswordCorrect(const QByteArray &keystore, const QString &alias,
+                                 const QString &password);
+
+/// Returns a JKS keystore with the private key `pkcs8` under kDefaultKeyAlias. `chain` has its
+/// certificate, and then that of the issuer. All are DER-encoded.
+QByteArray keystoreWithKey(const QByteArray &pkcs8, const QByteArrayList &chain,
+                           const QString &password);
+
+/// Returns the JKS `keystore`, in which the private key `alias` has `chain` as its certificates.
+QByteArray withCertificateChain(const QByteArray &keystore, const QString &alias,
+                                const QByteArrayList &chain, const QString &password);
 
 /// Returns true unless `keystore` is empty or is known to contain only WSO2's default private keys.
 /// A file that cannot be read without its password, or not at all, is therefore the user's own.

@@ -57,14 +57,9 @@ void verifyJksStoreAndKeyPasswords(const QByteArray &keystore, const QString &pa
         inspection.problem = wrongKeystorePasswordMessage();
         return;
     }
-    if (!inspection.certificate)
-        return;
-    if (inspection.certificate->isWso2Default && password == kDefaultKeystorePassword)
-        // WSO2's default keystore is known to use one password for the store and the key.
-        inspection.keyHasKeystorePassword = true;
-    else if (const Result<bool> hasSamePassword =
-                 isPrivateKeyPasswordCorrect(keystore, inspection.alias, password))
-        inspection.keyHasKeystorePassword = *hasSamePassword;
+    if (inspection.certificate)
+        inspection.keyHasKeystorePassword =
+            isPrivateKeyPasswordCorrect(keystore, inspection.alias, password);
 }
 
 KeystoreInspectionResult inspectKeystore(const QByteArray &keystore, const QString &password,

@@ -34,8 +34,8 @@ struct KeystoreInspectionResult {
 
 /// Inspects a JKS or PKCS #12 keystore. With an empty `alias`, it selects the first key.
 ///
-/// `password` is empty if it is unknown. With a password, the function runs keytool, but only once
-/// for each keystore in the life of the process. It is thread-safe.
+/// `password` is empty if it is unknown. With a password for PKCS #12, the function runs keytool,
+/// but only once for each keystore in the life of the process. It is thread-safe.
 KeystoreInspectionResult inspectKeystoreCached(const QByteArray &keystore, const QString &password,
                                                const QString &alias = {});
 /// Reads and inspects the keystore file at `path`. A read error is reported in

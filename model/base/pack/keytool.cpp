@@ -1,6 +1,7 @@
 #include "base/pack/keytool.h"
 
 #include "base/pack/keystore.h"
+#include "base/pack/signingkey.h"
 #include "base/support/fileio.h"
 #include "base/support/processcalls.h"
 #include "base/support/text.h"
@@ -121,25 +122,6 @@ Result<QString> findKeytool()
     return path;
 }
 
-Result<QByteArray> generateKeystore(const QStringList &names, const QString &password)
-{
-    constexpr qsizetype kMaxCommonNameLength = 64; // The limit is from RFC 5280, appendix A.1.
-    const QString subject =
-        u"CN=%1, O=Analytics cluster"_s.arg(names.value(0).left(kMaxCommonNameLength));
-    // Mark the new certificate as a certificate authority (CA). Suppose that a Java client trusts
-    // this certificate, and the certificate is later renewed with the same key. Because of the CA
-    // mark, the client trusts the renewed certificate too, and its truststore needs no change
-    // (facts: vault, renewed certificate).
-    const QStringList arguments{
-        u"-genkeypair"_s, u"-keyalg"_s, u"RSA"_s,
-        u"-keysize"_s,    u"2048"_s,    u"-dname"_s,
-        subject,          u"-ext"_s,    u"BasicConstraints=ca:true,pathlen:0"_s};
-    return runKeytool(arguments + keytoolKeyOptions(kDefaultKeyAlias) +
-                          keytoolCertificateOptions(names),
-                      password)
-        .and_then(writtenKeystoreOrError);
-}
-
 Result<QByteArray> withRenewedCertificate(const QByteArray &keystore, const QString &alias,
                                           const QStringList &names, const QString &password)
 {
@@ -158,20 +140,6 @@ Result<QByteArray> convertedToJks(const QByteArray &keystore, const QString &pas
                        kKeytoolPasswordVariable},
                       password, keystore, kKeytoolInputFile)
         .and_then(writtenKeystoreOrError);
-}
-
-Result<bool> isPrivateKeyPasswordCorrect(const QByteArray &keystore, const QString &alias,
-                                         const QString &password)
-{
-    // Test the key password by creating a certificate request, which needs the private key but does
-    // not change the keystore.
-    return runKeytool(QStringList{u"-certreq"_s} + keytoolKeyOptions(alias), password, keystore,
-                      kKeytoolOutputFile)
-        .and_then([](const KeytoolOutcome &outcome) -> Result<bool> {
-            if (outcome.hasSucceeded || outcome.output.contains("Cannot recover key"_L1))
-                return outcome.hasSucceeded;
-            return keytoolFailure(outcome);
-        });
 }
 
 QString wrongKeystorePasswordMessage()

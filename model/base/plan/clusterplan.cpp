@@ -130,6 +130,12 @@ bool hasKeystoreFile(const ClusterPlan &plan)
            plan.security.keystore != kNewKeystorePathPlaceholder;
 }
 
+bool usesPlainHttp(const DeploymentSyncPlan &sync)
+{
+    return sync.kind == DeploymentSyncKind::Svn &&
+           sync.url.trimmed().startsWith("http:"_L1, Qt::CaseInsensitive);
+}
+
 bool needsProductPack(const ClusterPlan &plan)
 {
     return plan.nodes.isEmpty() || !std::ranges::all_of(plan.nodes, &NodePlan::wasImported);

@@ -207,6 +207,8 @@ struct DeploymentSyncPlan {
     DeploymentSyncKind kind = DeploymentSyncKind::None;
     QString url;
     QString user;
+    /// True if the user has agreed that the password goes to an http:// URL without encryption.
+    bool allowsPlainHttp = false;
     bool appendTenantId = true;
     QString autoCommitNodeId; ///< The ID of the only node that commits artifacts to Subversion.
     QStringList clientJars;   ///< The paths of the SVN client libraries (SVNKit and Trilead).
@@ -271,8 +273,8 @@ struct EventProcessorPlan {
     bool operator==(const EventProcessorPlan &) const = default;
 };
 
-/// Describes the cluster's own keystore and administrator password. They replace WSO2's defaults,
-/// which are publicly known.
+/// Describes what replaces WSO2's publicly known key and passwords, and which of the product's
+/// servers are closed (facts: ports, closed servers).
 struct SecurityPlan {
     /// The path of the keystore with the cluster's key pair. It may be relative to the plan file.
     /// If it is empty, each node keeps the keystore that it has.
@@ -283,6 +285,15 @@ struct SecurityPlan {
     /// True once that password has been generated or used. A computer that lacks it must then not
     /// generate another one, unless the user asks for that.
     bool adminPasswordExists = false;
+    /// True if Hazelcast and Spark admit only nodes that know the cluster password.
+    bool hasClusterPassword = false;
+    bool clusterPasswordExists = false; ///< As `adminPasswordExists`, for the cluster password.
+    bool closesSparkPage = false;
+    bool closesUnusedServers = false;
+    bool closesJmx = false;
+    bool closesPlainHttp = false;
+    /// True if other users of a host cannot read the files that the server writes.
+    bool hasPrivateFiles = false;
     QJsonObject unknownKeys;
 
     bool operator==(const SecurityPlan &) const = default;
@@ -380,7 +391,8 @@ struct NodePlan {
 
 /// Describes one cluster, as stored in a plan file. A plan never contains a password.
 ///
-/// A plan may be incomplete or inconsistent; validate() reports its issues.
+/// A plan may be incomplete or inconsistent; validate() reports its issues. The initial value of a
+/// member is what `null` means in a plan file. useDefaultSettings() gives a new plan its values.
 struct ClusterPlan {
     /// The name of the cluster as shown to users, such as "Orders". It may be empty.
     QString name;
@@ -438,13 +450,16 @@ bool isExternalSparkUrl(const QString &master);
 bool isSvnKitBundle(const QString &path);
 
 /// A special value for the plan's keystore path. It means that the user wants a new keystore, which
-/// has not been created yet. The wizard creates the file later, because the certificate must list
+/// has not been created yet. The first output creates the file, because the certificate must list
 /// the host names of all nodes.
 inline constexpr QLatin1StringView kNewKeystorePathPlaceholder{"new"};
 
 /// Returns true if the plan has the path of a keystore file. Returns false if the path is empty or
 /// is kNewKeystorePathPlaceholder.
 bool hasKeystoreFile(const ClusterPlan &plan);
+
+/// Returns true if the plan has a Subversion repository whose URL begins with http://.
+bool usesPlainHttp(const DeploymentSyncPlan &sync);
 
 /// Returns true if the plan needs the product pack (the zip from WSO2). The pack is unnecessary
 /// only when every node was imported. A plan without nodes needs it.

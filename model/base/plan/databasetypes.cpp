@@ -238,6 +238,8 @@ constexpr StrictModeWorkaround kMySqlStrictModeWorkaround{
 // - useSSL=false: Connector/J 5.1 supports no TLS version that current Java accepts.
 // - allowPublicKeyRetrieval=true: signing in to MySQL 8 requires the server's public key.
 // - characterEncoding=UTF-8: user names may contain non-Latin letters.
+// - sslMode=PREFERRED: Connector/J 8 encrypts if the server offers that, and ignores useSSL.
+// - fallbackToSystemKeyStore=false: the server would refuse the node's key as a client certificate.
 constexpr std::array kDatabaseTypes{
     DatabaseType{
         "mysql"_L1,
@@ -253,7 +255,8 @@ constexpr std::array kDatabaseTypes{
          "5bba9ff50e5e637a0996a730619dee19ccae274883a4d28c890d945252bb0e12"_L1,
          "https://downloads.mysql.com/archives/c-j/"_L1},
         {"com.mysql.jdbc.Driver"_L1, "com.mysql.cj.jdbc.Driver"_L1},
-        "useSSL=false&allowPublicKeyRetrieval=true&characterEncoding=UTF-8"_L1,
+        "useSSL=false&allowPublicKeyRetrieval=true&characterEncoding=UTF-8&sslMode=PREFERRED&"
+        "fallbackToSystemKeyStore=false"_L1,
         "SELECT 1"_L1,
         {u'`', u'`'},
         false,

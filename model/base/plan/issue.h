@@ -58,8 +58,6 @@ enum class IssueFlag : quint32 {
     MissingJar = 1 << 2,     ///< The nodes would lack a JDBC driver or an SVN client library.
     UnreadableJar = 1 << 3,
     MissingKeystore = 1 << 4,
-    PendingKeystore =
-        1 << 5, ///< The key pair is still to be created, which the window does by itself.
     PublishedKey = 1 << 6, ///< A key pair of the cluster's own ends the issue.
     OtherProduct = 1 << 7, ///< The pack or folder does not contain the product of the plan.
     OnlyForStartedServers = 1 << 8, ///< The issue does not concern sample nodes, which never start.

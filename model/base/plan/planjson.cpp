@@ -105,14 +105,18 @@ public:
     void readSetting(const Setting &setting, void *section, KeyPresence presence)
     {
         const SettingAccessor &accessor = setting.accessor;
+        const JsonNode *node = findValue(setting.key, presence);
+        if (node == nullptr && setting.defaultValue != nullptr)
+            accessor.write(section, setting.defaultValue(section));
+        if (node == nullptr ||
+            (node->kind == JsonNode::Kind::Null && presence != KeyPresence::Required))
+            return;
         const QVariant jsonValue =
             value(setting.key, accessor.read(section),
                   accessor.allowedValues ? accessor.allowedValues() : QStringList(), presence);
-        if (!jsonValue.isValid())
-            return;
         if (const SettingForm &form = setting.form;
             form.kind == SettingForm::Kind::Text && !form.accepts(jsonValue))
-            recordKeyError(setting.key, *findValue(setting.key, presence),
+            recordKeyError(setting.key, *node,
                            Text::tr("\"%1\" is not valid; use %2")
                                .arg(jsonValue.toString(),
                                     formatAllowedValues({QLatin1StringView(form.example)})));
@@ -142,8 +146,11 @@ public:
     void visitObject(QLatin1StringView key, auto &section,
                      KeyPresence presence = KeyPresence::Required)
     {
+        const JsonNode withoutKeys{.kind = JsonNode::Kind::Object, .members = {}, .line = m_line};
         if (const JsonNode *node = findValue(key, presence))
             readSection(*node, path(key), section);
+        else if (presence != KeyPresence::Required)
+            readSection(withoutKeys, path(key), section);
     }
     /// Reads a JSON object of named entries, such as "connections", into a list in file order.
     /// Records an error if the object is empty.
@@ -393,7 +400,7 @@ void forgetRepeatedOrigins(QList<NodePlan> &nodes)
 
 } // namespace
 
-Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
+Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file, PlanOrigin origin)
 {
     Result<JsonNode> tree = parseJson(json, file);
     if (!tree)
@@ -401,7 +408,7 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file)
     ReadErrorRecorder errorRecorder(file);
     rejectDuplicateAndPasswordKeys(errorRecorder, *tree, {});
     PlanSectionReader root(errorRecorder, *tree, {});
-    migratePlan(*tree, readFormatVersion(root, *tree));
+    migratePlan(*tree, readFormatVersion(root, *tree), origin);
     ClusterPlan plan;
     visitPlanSection(root, plan);
     checkConnectionReferences(errorRecorder, *tree, plan);

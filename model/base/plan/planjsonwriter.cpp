@@ -48,13 +48,16 @@ public:
     template <typename Section>
     void visitSettings(const Section &section)
     {
-        static const Section defaultSection;
+        static const Section initialSection;
         for (const Setting &setting : settingDescriptions(section)) {
             const QVariant currentValue = setting.accessor.read(&section);
-            if (setting.presence == KeyPresence::OmittedIfDefault &&
-                currentValue == setting.accessor.read(&defaultSection))
+            const bool isInitial = currentValue == setting.accessor.read(&initialSection);
+            const bool hasDefault = setting.defaultValue != nullptr;
+            if (isInitial && !hasDefault && setting.presence == KeyPresence::OmittedIfDefault)
                 continue;
-            if (currentValue.typeId() == QMetaType::QStringList)
+            if (isInitial && hasDefault && currentValue.typeId() != QMetaType::Bool)
+                writeMember(setting.key, QJsonValue());
+            else if (currentValue.typeId() == QMetaType::QStringList)
                 writeMember(setting.key, currentValue.toStringList());
             else
                 writeMember(setting.key, QJsonValue::fromVariant(currentValue));

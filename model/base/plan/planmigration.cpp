@@ -36,7 +36,7 @@ JsonNode objectWithMember(const QString &key, JsonNode value)
 }
 
 /// Format 1 has one MySQL server under "mysql", which contains only the name of each database.
-void separateConnectionsFromDatabases(JsonNode &plan)
+void separateConnectionsFromDatabases(JsonNode &plan, PlanOrigin /*origin*/)
 {
     static const QStringList databaseKeys{u"users"_s, u"registry"_s, u"metrics"_s,
                                           u"processedData"_s, u"eventStore"_s};
@@ -61,7 +61,7 @@ void separateConnectionsFromDatabases(JsonNode &plan)
 }
 
 /// Format 1 calls an event store in a database "mysql", and format 2 allows that word too.
-void renameMySqlEventStore(JsonNode &plan)
+void renameMySqlEventStore(JsonNode &plan, PlanOrigin /*origin*/)
 {
     JsonNode *store = findMemberValue(plan, u"eventStore");
     JsonNode *kind = store == nullptr ? nullptr : findMemberValue(*store, u"kind");
@@ -69,9 +69,66 @@ void renameMySqlEventStore(JsonNode &plan)
         kind->text = u"database"_s;
 }
 
+/// Gives `object` the value `null` for each of `keys` that it lacks.
+void addNullMembers(JsonNode *object, const QStringList &keys)
+{
+    if (object == nullptr || object->kind != JsonNode::Kind::Object)
+        return;
+    for (const QString &key : keys) {
+        if (object->member(key) == nullptr)
+            prependMember(*object, key,
+                          {.kind = JsonNode::Kind::Null, .members = {}, .line = object->line});
+    }
+}
+
+bool hasImportedNode(JsonNode &plan)
+{
+    const JsonNode *nodes = findMemberValue(plan, u"nodes");
+    return nodes != nullptr && std::ranges::any_of(nodes->items, [](const JsonNode &node) {
+               return node.member(u"importedFrom"_s) != nullptr ||
+                      node.member(u"imported"_s) != nullptr;
+           });
+}
+
+/// In format 3, a missing key has the value of new plans, and `null` means what a missing key meant
+/// before. Only those new values apply that cannot split a cluster or stop one of its clients.
+void writeOutMissingKeys(JsonNode &plan, PlanOrigin origin)
+{
+    for (const QString &key : {u"security"_s, u"eventProcessor"_s})
+        prependMember(plan, key, takeMemberValue(plan, key));
+    if (JsonNode *connections = findMemberValue(plan, u"connections")) {
+        for (JsonMember &connection : connections->members)
+            addNullMembers(&connection.value, {u"urlOptions"_s, u"driverClass"_s});
+    }
+    const auto keepMeaning = [&plan](QStringView section, const QStringList &keys) {
+        addNullMembers(findMemberValue(plan, section), keys);
+    };
+    keepMeaning(u"eventStore", {u"innoDb"_s});
+    keepMeaning(u"cluster", {u"failoverSeconds"_s, u"timeZone"_s});
+    keepMeaning(u"spark", {u"compressionCodec"_s});
+    keepMeaning(u"eventProcessor", {u"persistence"_s});
+    keepMeaning(u"security", {u"ownAdminLogin"_s, u"ownClusterLogin"_s, u"keystore"_s,
+                              u"closeJmx"_s, u"closePlainHttp"_s, u"privateFiles"_s});
+    if (origin == PlanOrigin::StoredCopy || hasImportedNode(plan))
+        keepMeaning(u"security", {u"closeSparkPage"_s, u"closeUnusedServers"_s});
+    if (origin == PlanOrigin::StoredCopy)
+        keepMeaning(u"cluster", {u"closeEventPorts"_s});
+}
+
+/// Before format 3, a Subversion URL with http:// needed no consent.
+void allowPlainHttp(JsonNode &plan, PlanOrigin /*origin*/)
+{
+    JsonNode *sync = findMemberValue(plan, u"deploymentSync");
+    const JsonNode *url = sync == nullptr ? nullptr : findMemberValue(*sync, u"url");
+    if (url != nullptr && url->text.trimmed().startsWith("http:"_L1, Qt::CaseInsensitive))
+        prependMember(
+            *sync, u"allowPlainHttp"_s,
+            {.kind = JsonNode::Kind::Bool, .boolean = true, .members = {}, .line = url->line});
+}
+
 struct PlanMigration {
     int lastVersion; ///< The newest format that needs the migration.
-    void (*apply)(JsonNode &plan);
+    void (*apply)(JsonNode &plan, PlanOrigin origin);
 };
 
 /// The migrations in their order. Each one spells out its keys and values, because it must do the
@@ -79,15 +136,17 @@ struct PlanMigration {
 constexpr PlanMigration kPlanMigrations[]{
     {.lastVersion = 1, .apply = separateConnectionsFromDatabases},
     {.lastVersion = 2, .apply = renameMySqlEventStore},
+    {.lastVersion = 2, .apply = writeOutMissingKeys},
+    {.lastVersion = 2, .apply = allowPlainHttp},
 };
 
 } // namespace
 
-void migratePlan(JsonNode &plan, int version)
+void migratePlan(JsonNode &plan, int version, PlanOrigin origin)
 {
     for (const PlanMigration &migration : kPlanMigrations) {
         if (version <= migration.lastVersion)
-            migration.apply(plan);
+            migration.apply(plan, origin);
     }
 }
 

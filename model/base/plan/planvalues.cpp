@@ -173,6 +173,16 @@ void setValueAt(ClusterPlan &plan, const QString &planKey, const QVariant &value
         visitPlanSection(visitor, plan);
 }
 
+void useDefaultSettings(ClusterPlan &plan)
+{
+    PlanValueVisitor visitor(
+        {}, [](const QString & /*planKey*/, const Setting &setting, void *section) {
+            if (setting.defaultValue != nullptr)
+                setting.accessor.write(section, setting.defaultValue(section));
+        });
+    visitPlanSection(visitor, plan);
+}
+
 ClusterPlan withOnlySettings(ClusterPlan plan, const std::function<bool(const Setting &)> &isKept)
 {
     SettingFilter{isKept}.visitObject({}, plan);

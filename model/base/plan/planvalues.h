@@ -31,6 +31,9 @@ std::optional<PlanValue> valueAt(const ClusterPlan &plan, const QString &planKey
 /// current value. Does nothing if the plan has no such path.
 void setValueAt(ClusterPlan &plan, const QString &planKey, const QVariant &value);
 
+/// Gives each setting that has a Setting::defaultValue that value, as in a new plan.
+void useDefaultSettings(ClusterPlan &plan);
+
 /// Returns `plan` without unknown keys, and with the default value for each setting that `isKept`
 /// refuses. If it refuses all settings of a list, such as the nodes, the list has its default too.
 ClusterPlan withOnlySettings(ClusterPlan plan, const std::function<bool(const Setting &)> &isKept);

@@ -140,7 +140,7 @@ ClusterPlan samplePlan(Pattern pattern, const QString &productId)
         plan.nodes.append(withExampleSettings(node, productId));
     plan.deploymentSync.kind = DeploymentSyncKind::Svn;
     plan.deploymentSync.url =
-        u"http://svn.example.com/svn/"_s +
+        u"https://svn.example.com/svn/"_s +
         (isDasProduct(productId) ? u"das300rc_repo"_s
                                  : shortProductName(productId) + u"_analytics_repo"_s);
     plan.deploymentSync.user = u"das"_s;

@@ -15,7 +15,8 @@ constexpr std::array kPasswordEnvironmentVariables{
     PasswordEnvironmentVariable{kDatabasePasswordName, kDatabasePasswordVariable},
     PasswordEnvironmentVariable{kSvnPasswordName, kSvnPasswordVariable},
     PasswordEnvironmentVariable{kAdminPasswordName, kAdminPasswordVariable},
-    PasswordEnvironmentVariable{kKeystorePasswordName, kKeystorePasswordVariable}};
+    PasswordEnvironmentVariable{kKeystorePasswordName, kKeystorePasswordVariable},
+    PasswordEnvironmentVariable{kClusterPasswordName, kClusterPasswordVariable}};
 
 } // namespace
 

@@ -18,6 +18,8 @@ inline constexpr QLatin1StringView kAdminPasswordName{"admin.password"};
 /// The key under which the secrets file stores the keystore password. The private key in the
 /// keystore has the same password.
 inline constexpr QLatin1StringView kKeystorePasswordName{"keystore.password"};
+/// The name of the secret from which the passwords of Hazelcast and Spark are derived.
+inline constexpr QLatin1StringView kClusterPasswordName{"cluster.password"};
 
 /// Maps password names to passwords. Passwords never appear in a ClusterPlan, an issue, a log or a
 /// diff.
@@ -34,6 +36,8 @@ constexpr const char *kSvnPasswordVariable = "DAS_SETUP_SVN_PASSWORD";
 constexpr const char *kAdminPasswordVariable = "DAS_SETUP_ADMIN_PASSWORD";
 /// The environment variable that can supply the keystore's password.
 constexpr const char *kKeystorePasswordVariable = "DAS_SETUP_KEYSTORE_PASSWORD";
+/// The environment variable that can supply the cluster password.
+constexpr const char *kClusterPasswordVariable = "DAS_SETUP_CLUSTER_PASSWORD";
 
 /// Returns the environment variable that can supply the password `name`, or nullptr if there is
 /// none.

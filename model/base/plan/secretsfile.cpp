@@ -118,7 +118,26 @@ QStringList generatedPasswordNames(const ClusterPlan &plan)
         names.append(kAdminPasswordName);
     if (!plan.security.keystore.isEmpty())
         names.append(kKeystorePasswordName);
+    if (plan.security.hasClusterPassword)
+        names.append(kClusterPasswordName);
     return names;
+}
+
+bool recordsPassword(const ClusterPlan &plan, const QString &name)
+{
+    return (name == kAdminPasswordName && plan.security.adminPasswordExists) ||
+           (name == kClusterPasswordName && plan.security.clusterPasswordExists);
+}
+
+bool recordPasswords(ClusterPlan &plan, const QStringList &names)
+{
+    SecurityPlan &security = plan.security;
+    const SecurityPlan before = security;
+    security.adminPasswordExists |=
+        security.hasCustomAdminPassword && names.contains(kAdminPasswordName);
+    security.clusterPasswordExists |=
+        security.hasClusterPassword && names.contains(kClusterPasswordName);
+    return security != before;
 }
 
 QString secretsFilePathForPlan(const QString &planFile)

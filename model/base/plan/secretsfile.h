@@ -23,8 +23,16 @@ Result<Secrets> readSecretsFile(const QString &path);
 QString generatePassword();
 
 /// Returns the names of the passwords that DAS Setup can generate for `plan`: the administrator's
-/// password and the keystore password, if the plan needs them.
+/// password, the keystore password and the cluster password, if the plan needs them.
 QStringList generatedPasswordNames(const ClusterPlan &plan);
+
+/// Returns true if the plan records that the administrator's password or the cluster password
+/// `name` exists. No other one may then be generated.
+bool recordsPassword(const ClusterPlan &plan, const QString &name);
+
+/// Records in `plan` that those of the two exist that it needs and `names` lists. Returns true if
+/// that has changed the plan.
+bool recordPasswords(ClusterPlan &plan, const QStringList &names);
 
 /// Returns the path of the secrets file that belongs to a plan file: "orders.secrets.json" for
 /// "orders.dasplan", in the same folder.

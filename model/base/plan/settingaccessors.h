@@ -42,6 +42,19 @@ inline constexpr SettingAccessor kStructMemberAccessor{
     },
     resetStructMember<member>};
 
+/// A Setting::defaultValue that is always `value`, a number or a flag.
+template <auto value>
+QVariant fixedDefault(const void * /*section*/)
+{
+    return value;
+}
+
+template <const QLatin1StringView &text>
+QVariant fixedDefaultText(const void * /*section*/)
+{
+    return QString(text);
+}
+
 template <const auto &keywordTable>
 QStringList allowedKeywords()
 {

@@ -1,6 +1,7 @@
 #include "base/plan/settings.h"
 
 #include "base/plan/settingaccessors.h"
+#include "base/plan/timezones.h"
 
 namespace das {
 
@@ -32,6 +33,17 @@ constexpr SettingForm kJavaFolder{
     .ruleId = "java.home.not-absolute",
     .problem = QT_TRANSLATE_NOOP("das", "The Java folder \"%1\" is not a full path"),
     .reason = QT_TRANSLATE_NOOP("das", "The server is started from another folder.")};
+
+QVariant defaultUrlOptions(const void *connection)
+{
+    return QString(readStructMember(connection, &DatabaseConnection::type)->defaultUrlOptions);
+}
+
+QVariant defaultDriverClass(const void *connection)
+{
+    return QString(
+        readStructMember(connection, &DatabaseConnection::type)->driverClassNames.front());
+}
 
 // To add a setting to the plan, add a member in clusterplan.h and a row to one of these tables.
 
@@ -104,17 +116,19 @@ constexpr Setting kConnectionSettings[]{
     {.key = "urlOptions"_L1,
      .accessor = kStructMemberAccessor<&DatabaseConnection::urlOptions>,
      .presence = Optional,
+     .defaultValue = defaultUrlOptions,
      .scope = Cluster,
      .testedBy = ServiceId::Databases,
-     .meaning = "URL parameters of the JDBC URL. New plans have "
-                "`useSSL=false&allowPublicKeyRetrieval=true&characterEncoding=UTF-8`",
+     .meaning = "URL parameters of the JDBC URL. The default depends on the type. For MySQL, it "
+                "[encrypts where the server and the driver can](../facts/databases.md#encryption)",
      .title = QT_TRANSLATE_NOOP("das", "URL parameters")},
     // Only some checks depend on the driver, and each of them names it; see tieToDrivers().
     {.key = "driverClass"_L1,
      .accessor = kStructMemberAccessor<&DatabaseConnection::driverClass>,
      .presence = Optional,
+     .defaultValue = defaultDriverClass,
      .scope = Cluster,
-     .meaning = "the JDBC driver's class. New plans have `com.mysql.jdbc.Driver`",
+     .meaning = "the JDBC driver's class. For MySQL, the default is `com.mysql.jdbc.Driver`",
      .title = QT_TRANSLATE_NOOP("das", "JDBC driver class")},
     {.key = "driverJar"_L1,
      .accessor = kStructMemberAccessor<&DatabaseConnection::driverJar>,
@@ -269,10 +283,10 @@ constexpr Setting kEventStoreSettings[]{
      .title = QT_TRANSLATE_NOOP("das", "ZooKeeper hosts")},
     {.key = "zookeeperPort"_L1,
      .accessor = kStructMemberAccessor<&EventStorePlan::zookeeperPort>,
-     .presence = RequiredForHBaseOrSvn,
+     .presence = Optional,
      .scope = Cluster,
      .testedBy = kHadoopServices,
-     .meaning = "the port of the ZooKeeper hosts. New plans have `2181`",
+     .meaning = "the port of the ZooKeeper hosts. The default is `2181`",
      .label = QT_TRANSLATE_NOOP("das", "P&ort"),
      .help = QT_TRANSLATE_NOOP("das",
                                "The port on all of these hosts, usually 2181. Sets "
@@ -340,11 +354,12 @@ constexpr Setting kEventStoreSettings[]{
     {.key = "innoDb"_L1,
      .accessor = kStructMemberAccessor<&EventStorePlan::innoDb>,
      .presence = OmittedIfDefault,
+     .defaultValue = fixedDefault<true>,
      .scope = FilesIfSet,
      .testedBy = ServiceId::Databases,
      .meaning = "for both kinds, `true` lets the stores create InnoDB tables on MySQL [where they "
-                "would use MyISAM](troubleshooting.md#purging-or-a-script-hangs-on-mysql). New "
-                "plans have `true`",
+                "would use MyISAM](troubleshooting.md#purging-or-a-script-hangs-on-mysql). The "
+                "default is `true`",
      .label = QT_TRANSLATE_NOOP("das", "Use InnoDB instead of M&yISAM"),
      .help = QT_TRANSLATE_NOOP("das", "Sets the category of the stores in analytics-config.xml. On "
                                       "MyISAM, purging and Spark scripts can hang, and many MySQL "
@@ -366,7 +381,7 @@ constexpr Setting kSyncSettings[]{
      .scope = Cluster,
      .testedBy = ServiceId::Subversion,
      .meaning = "how artifacts get to all nodes: `svn` (through a Subversion repository) or "
-                "`none`. The next five keys apply only to `svn`",
+                "`none`. The next six keys apply only to `svn`",
      .title = QT_TRANSLATE_NOOP("das", "Deployment synchronizer")},
     {.key = "url"_L1,
      .accessor = kStructMemberAccessor<&DeploymentSyncPlan::url>,
@@ -387,6 +402,12 @@ constexpr Setting kSyncSettings[]{
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets SvnUser in carbon.xml. This user needs write access to the repository."),
      .title = QT_TRANSLATE_NOOP("das", "Subversion user")},
+    {.key = "allowPlainHttp"_L1,
+     .accessor = kStructMemberAccessor<&DeploymentSyncPlan::allowsPlainHttp>,
+     .presence = OmittedIfDefault,
+     .scope = ThisComputer,
+     .testedBy = ServiceId::Subversion,
+     .meaning = "`true` agrees that the password goes to an `http://` URL without encryption"},
     {.key = "appendTenantId"_L1,
      .accessor = kStructMemberAccessor<&DeploymentSyncPlan::appendTenantId>,
      .presence = RequiredForHBaseOrSvn,
@@ -437,12 +458,13 @@ constexpr Setting kClusterSettings[]{
     {.key = "failoverSeconds"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::failoverSeconds>,
      .presence = OmittedIfDefault,
+     .defaultValue = fixedDefault<kRecommendedFailoverSeconds>,
      .scope = FilesIfSet,
      .meaning =
          "the seconds after which [the other nodes take over](../facts/clustering.md#heartbeat) "
-         "from a host that no longer responds. New plans have `20`, which [has a "
-         "price](supported.md#what-is-lost-when-something-fails). Without this key, the product "
-         "waits ten minutes. The key also turns on the receivers' [start "
+         "from a host that no longer responds. The default is `20`, which [has a "
+         "price](supported.md#what-is-lost-when-something-fails). With `null`, the product "
+         "waits ten minutes. A number also turns on the receivers' [start "
          "delay](../facts/event-processing.md#start-delay)",
      .label = QT_TRANSLATE_NOOP("das", "&Failover time"),
      .help = QT_TRANSLATE_NOOP(
@@ -457,10 +479,12 @@ constexpr Setting kClusterSettings[]{
     {.key = "timeZone"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::timeZone>,
      .presence = OmittedIfDefault,
+     .defaultValue = fixedDefaultText<kRecommendedTimeZone>,
      .scope = FilesIfSet,
-     .meaning = "[the time zone](later-changes.md#change-the-time-zone) of all servers and of "
-                "Spark's executors, such as `Europe/Berlin`. New plans have `UTC`. Without it, all "
-                "hosts must have the same zone",
+     .meaning =
+         "[the time zone](later-changes.md#change-the-time-zone) of all servers and of "
+         "Spark's executors, such as `Europe/Berlin`. The default is `UTC`. With `null`, all "
+         "hosts must have the same zone",
      .label = QT_TRANSLATE_NOOP("das", "Time &zone"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets the time zone in wso2server.sh and spark-defaults.conf, such as UTC or "
@@ -470,10 +494,11 @@ constexpr Setting kClusterSettings[]{
     {.key = "closeEventPorts"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::closesEventPorts>,
      .presence = OmittedIfDefault,
+     .defaultValue = fixedDefault<true>,
      .scope = Hosts,
      .meaning = "`true` lets the systemd unit [keep publishers "
                 "away](change-cluster.md#close-the-event-ports) from a receiver that it starts "
-                "after a reboot or a crash",
+                "after a reboot or a crash. The default is `true`",
      .label = QT_TRANSLATE_NOOP("das", "Close the event ports when systemd starts a receiver"),
      .help = QT_TRANSLATE_NOOP("das",
                                "A starting receiver accepts events and loses them. After a reboot "
@@ -551,9 +576,10 @@ constexpr Setting kSparkSettings[]{
     {.key = "compressionCodec"_L1,
      .accessor = kStructMemberAccessor<&SparkPlan::compressionCodec>,
      .presence = OmittedIfDefault,
+     .defaultValue = fixedDefaultText<kRecommendedSparkCodec>,
      .scope = FilesIfSet,
-     .meaning = "`lzf`, `lz4` or `snappy`. New plans have `lzf`, because [Spark's default fails if "
-                "`/tmp` has `noexec`](../facts/spark.md#compression). Without this key, the "
+     .meaning = "`lzf`, `lz4` or `snappy`. The default is `lzf`, because [Spark's default fails if "
+                "`/tmp` has `noexec`](../facts/spark.md#compression). With `null`, the "
                 "analyzers keep their codec",
      .title = QT_TRANSLATE_NOOP("das", "Compression codec of Spark")},
 };
@@ -562,40 +588,14 @@ constexpr Setting kEventProcessorSettings[]{
     {.key = "persistence"_L1,
      .accessor = kStructMemberAccessor<&EventProcessorPlan::persistsState>,
      .presence = Optional,
+     .defaultValue = fixedDefault<false>,
      .scope = Cluster,
      .meaning =
          "`true` [saves the state of execution plans](../facts/event-processing.md#saved-state). "
-         "The default is `true`. New plans have `false`",
+         "The default is `false`",
      .label = QT_TRANSLATE_NOOP("das", "Persist event-processing stat&e"),
      .help = QT_TRANSLATE_NOOP("das", "Sets persistence in event-processor.xml of the receivers. "
                                       "The server never deletes its files in cep_persistence.")},
-};
-
-constexpr Setting kSecuritySettings[]{
-    {.key = "ownAdminLogin"_L1,
-     .accessor = kStructMemberAccessor<&SecurityPlan::hasCustomAdminPassword>,
-     .presence = OmittedIfDefault,
-     .scope = Cluster,
-     .meaning = "`true` gives all nodes [their own administrator "
-                "password](passwords.md#the-administrator-password). New plans have `true`",
-     .label = QT_TRANSLATE_NOOP("das", "Set the administrator's pass&word"),
-     .help = QT_TRANSLATE_NOOP(
-         "das", "Otherwise new nodes have the password of the product pack, which is admin.")},
-    {.key = "adminLoginExists"_L1,
-     .accessor = kStructMemberAccessor<&SecurityPlan::adminPasswordExists>,
-     .presence = OmittedIfDefault,
-     .scope = Cluster,
-     .meaning = "DAS Setup enters `true` once that password exists, and then generates no other "
-                "one. Remove the key if you copy the plan for a new cluster"},
-    {.key = "keystore"_L1,
-     .accessor = kStructMemberAccessor<&SecurityPlan::keystore>,
-     .presence = OmittedIfDefault,
-     .scope = LocalPath,
-     .meaning = "the keystore with [the cluster's key pair](passwords.md#the-clusters-key-pair). "
-                "The value `new` means that it is still to be created",
-     .label = QT_TRANSLATE_NOOP("das", "&Keystore"),
-     .help = QT_TRANSLATE_NOOP("das", "The file with the cluster's private key. It replaces "
-                                      "wso2carbon.jks on all nodes.")},
 };
 
 /// The way to sign in changes nothing on the nodes. An empty title keeps it out of the review.
@@ -713,10 +713,11 @@ constexpr Setting kNodeSettings[]{
                                       "reach this address, so do not enter localhost.")},
     {.key = "port"_L1,
      .accessor = kStructMemberAccessor<&NodePlan::port>,
+     .presence = Optional,
      .scope = Cluster,
      .testedBy = ServiceId::Hosts,
      .meaning = "the cluster port, on which the nodes connect to each other. The port offset is "
-                "not added to it. New plans have `4000`",
+                "not added to it. The default is `4000`",
      .label = QT_TRANSLATE_NOOP("das", "Cluster port"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets localMemberPort in axis2.xml, without the port offset. Open this port "
@@ -885,11 +886,6 @@ std::span<const Setting> settingDescriptions(const SparkPlan &)
 std::span<const Setting> settingDescriptions(const EventProcessorPlan &)
 {
     return kEventProcessorSettings;
-}
-
-std::span<const Setting> settingDescriptions(const SecurityPlan &)
-{
-    return kSecuritySettings;
 }
 
 std::span<const Setting> settingDescriptions(const SshPlan &)

@@ -21,7 +21,7 @@ namespace das {
 struct SettingAccessor {
     QVariant (*read)(const void *section);
     void (*write)(void *section, const QVariant &value);
-    void (*reset)(void *section); ///< Gives the member its default value.
+    void (*reset)(void *section); ///< Gives the member its initial value.
     /// Returns the keywords that the setting accepts. Null if the setting accepts any value.
     QStringList (*allowedValues)() = nullptr;
 };
@@ -46,6 +46,9 @@ struct Setting {
     QLatin1StringView key;
     SettingAccessor accessor;
     KeyPresence presence = KeyPresence::Required;
+    /// Returns the value that a new plan has, and that a missing key stands for. It can depend on
+    /// the earlier settings of `section`. If this is null, it is the member's initial value.
+    QVariant (*defaultValue)(const void *section) = nullptr;
     SettingScope scope;
     /// The connection tests whose results a change of the setting outdates.
     ServiceIds testedBy = {};
@@ -120,7 +123,7 @@ void visitPlanSection(auto &visitor, Section &section)
         visitor.visitObject("cluster"_L1, section.cluster);
         visitor.visitObject("spark"_L1, section.spark);
         visitor.visitObject("eventProcessor"_L1, section.eventProcessor, KeyPresence::Optional);
-        visitor.visitObject("security"_L1, section.security, KeyPresence::OmittedIfDefault);
+        visitor.visitObject("security"_L1, section.security, KeyPresence::Optional);
         visitor.visitObject("ssh"_L1, section.ssh, KeyPresence::OmittedIfDefault);
         visitor.visitList("nodes"_L1, section.nodes);
     }

@@ -132,8 +132,9 @@ QString planKeyOfChange(const ClusterPlan &plan, const QString &key)
 
 ClusterPlan planToStore(ClusterPlan plan)
 {
-    // A node that stores such a plan also has the password.
+    // A node that stores such a plan also has the passwords.
     plan.security.adminPasswordExists = plan.security.hasCustomAdminPassword;
+    plan.security.clusterPasswordExists = plan.security.hasClusterPassword;
     return withOnlySettings(std::move(plan), [](const Setting &setting) {
         return setting.scope != SettingScope::ThisComputer &&
                setting.scope != SettingScope::LocalPath;
@@ -142,7 +143,7 @@ ClusterPlan planToStore(ClusterPlan plan)
 
 std::optional<ClusterPlan> readStoredPlan(const QByteArray &json)
 {
-    const Result<ClusterPlan> plan = planFromJson(json, {});
+    const Result<ClusterPlan> plan = planFromJson(json, {}, PlanOrigin::StoredCopy);
     return plan ? std::optional(planToStore(*plan)) : std::nullopt;
 }
 

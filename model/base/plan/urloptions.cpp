@@ -14,6 +14,12 @@ QString urlOption(const QString &urlOptions, const QString &name)
     return value;
 }
 
+bool leavesTlsToDriver(const QString &urlOptions)
+{
+    return urlOption(urlOptions, u"sslMode"_s).toUpper() == "PREFERRED"_L1 &&
+           urlOption(urlOptions, u"useSSL"_s).toLower() == "false"_L1;
+}
+
 QString withUrlOption(const QString &urlOptions, const QString &parameter)
 {
     const QString others = withoutUrlOption(urlOptions, parameter.section(u'=', 0, 0));

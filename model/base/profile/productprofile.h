@@ -89,7 +89,8 @@ struct PortTemplate {
     /// The condition under which the port offset is added to the number. Empty means always.
     QString portOffsetCondition;
     /// Who connects to the port: "cluster" (other nodes), "clients" (programs), "people"
-    /// (browsers), "local" (the same host), "none" (nobody) or "closed" (nobody, and it is unsafe).
+    /// (browsers), "local" (the same host), "none" (nobody), "closed" (nobody, unless the user
+    /// has left it open for a reason) or "unprotected" (nobody, and only a firewall can close it).
     QString peerKind;
     /// The untranslated purpose of the port, such as "Web console and services (HTTPS)".
     QString description;
@@ -136,6 +137,9 @@ struct ProductTraits {
     /// True if the product's Spark binds to the address in the environment variable SPARK_LOCAL_IP.
     /// This requires version 1.2.7 or later of WSO2's carbon-analytics component.
     bool readsSparkLocalIp = true;
+    /// True if the source of the product's Spark bundle shows that it can load a filter of Tomcat
+    /// for its pages (facts: ports, closed servers).
+    bool sparkLoadsFilters = true;
     /// True if Spark's leader encrypts the datasources for the executors, so that all analyzers
     /// need the same private key (facts: spark, shared key).
     bool executorsNeedSameKey = false;

@@ -159,7 +159,7 @@ private:
             requiredAttributes.append(trait.word);
         m_xml.checkAttributes(element, requiredAttributes,
                               {u"needs-java8"_s, u"spark-local-ip"_s, u"locates-sign-ins"_s,
-                               u"executors-need-same-key"_s});
+                               u"executors-need-same-key"_s, u"spark-loads-filters"_s});
         ProductTraits &traits = m_profile.traits;
         traits.portOffset = m_xml.readIntAttribute(element, u"port-offset"_s);
         traits.indexNodeIdPaths =
@@ -169,6 +169,7 @@ private:
         traits.executorsNeedSameKey =
             m_xml.readBoolAttribute(element, u"executors-need-same-key"_s);
         traits.readsSparkLocalIp = m_xml.readBoolAttribute(element, u"spark-local-ip"_s, true);
+        traits.sparkLoadsFilters = m_xml.readBoolAttribute(element, u"spark-loads-filters"_s, true);
         for (const auto &trait : kBooleanTraitAttributes)
             traits.*trait.value = m_xml.readBoolAttribute(element, trait.word);
         for (const auto &trait : kTextTraitAttributes)
@@ -198,8 +199,8 @@ private:
     {
         m_xml.checkAttributes(element, {u"id"_s, u"number"_s, u"users"_s, u"what"_s},
                               {u"when"_s, u"offset-when"_s, u"movable"_s, u"group"_s});
-        const QStringList validPeerKinds{u"cluster"_s, u"clients"_s, u"people"_s,
-                                         u"local"_s,   u"closed"_s,  u"none"_s};
+        const QStringList validPeerKinds{u"cluster"_s, u"clients"_s,     u"people"_s, u"local"_s,
+                                         u"closed"_s,  u"unprotected"_s, u"none"_s};
         if (!validPeerKinds.contains(element.attribute(u"users"_s)))
             m_xml.recordError(element,
                               u"users must be one of %1"_s.arg(validPeerKinds.join(u", "_s)));

@@ -9,6 +9,7 @@
 #include "base/profile/startline.h"
 
 #include <QFileInfo>
+#include <QMessageAuthenticationCode>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -159,6 +160,22 @@ void addKeystoreVariables(TemplateVariables &variables, const Secrets &secrets)
     variables.texts[u"keystore.location"_s] = variables.texts[u"keystore.alias"_s] = QString();
     variables.flags[u"keystore.hasPassword"_s] = secrets.contains(kKeystorePasswordName);
     variables.texts[u"keystore.password"_s] = secrets.value(kKeystorePasswordName);
+}
+
+/// Adds the cluster password, and the two that are derived from it. Whoever learns one of those
+/// learns nothing about the other (facts: ports, cluster password).
+void addClusterPasswordVariables(TemplateVariables &variables, const Secrets &secrets)
+{
+    constexpr qsizetype kDerivedByteCount = 16;
+    const QString password = secrets.value(kClusterPasswordName);
+    variables.flags[u"members.hasPassword"_s] = secrets.contains(kClusterPasswordName);
+    variables.texts[u"members.password"_s] = password;
+    for (const QString &service : {u"hazelcast"_s, u"spark"_s})
+        variables.texts[service + u".password"_s] =
+            QString::fromLatin1(QMessageAuthenticationCode::hash(
+                                    service.toUtf8(), password.toUtf8(), QCryptographicHash::Sha256)
+                                    .first(kDerivedByteCount)
+                                    .toHex());
 }
 
 void addAdministratorVariables(TemplateVariables &variables, const ClusterPlan &plan,
@@ -327,6 +344,13 @@ TemplateVariables conditionFlagsFor(const ProductProfile &profile, const Cluster
                 {u"cluster.isStandalone"_s, isStandalone(plan)},
                 {u"cluster.isMinimumHa"_s, plan.pattern == Pattern::MinimumHa},
                 {u"cluster.isWka"_s, plan.cluster.membership == Membership::WellKnownAddresses},
+                {u"security.closeSparkPage"_s, plan.security.closesSparkPage},
+                {u"security.closeUnusedServers"_s, plan.security.closesUnusedServers},
+                {u"security.closeJmx"_s, plan.security.closesJmx},
+                {u"security.closePlainHttp"_s, plan.security.closesPlainHttp},
+                {u"spark.filtersPages"_s, traits.sparkLoadsFilters &&
+                                              plan.security.closesUnusedServers &&
+                                              plan.security.closesSparkPage},
                 {u"sync.isSvn"_s, plan.deploymentSync.kind == DeploymentSyncKind::Svn},
             }};
 }
@@ -351,6 +375,7 @@ TemplateVariableBuilder::TemplateVariableBuilder(const ProductProfile &profile,
     addHdfsVariables(m_clusterWideVariables, plan.eventStore, installedSettings);
     addJarListVariables(m_clusterWideVariables, plan);
     addKeystoreVariables(m_clusterWideVariables, secrets);
+    addClusterPasswordVariables(m_clusterWideVariables, secrets);
     addDeploymentSyncVariables(m_clusterWideVariables, plan, secrets);
     addAdministratorVariables(m_clusterWideVariables, plan, secrets,
                               installedSettings.administrator);

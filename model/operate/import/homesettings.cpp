@@ -147,6 +147,48 @@ bool allNodesStoreEventsInInnoDb(const ImportState &state)
     return hasEffect;
 }
 
+/// Returns true if all nodes have the fixed values of the edits that the plan's `key` asks for, or
+/// if all have stored a plan with that key. Without it, a deployment would take those edits back.
+bool haveAllNodesClosed(const ImportState &state, const QString &key)
+{
+    const auto hasStoredKey = [&key](const ImportedInstallation &home) {
+        return home.storedPlan && valueAt(*home.storedPlan, key).value().value.toBool();
+    };
+    if (std::ranges::all_of(state.homes, hasStoredKey))
+        return true;
+    const QString flag = QString(key).replace(u'/', u'.');
+    bool hasEffect = false;
+    for (const EditRule &rule : state.profile.settingRules) {
+        if (!rule.condition.split(u' ').contains(flag))
+            continue;
+        for (const NodeValue &nodeValue : state.collectNodeValues(rule.op.id)) {
+            if (nodeValue.value.text != rule.op.value)
+                return false;
+            hasEffect = true;
+        }
+    }
+    return hasEffect;
+}
+
+/// Gives the plan the safe values that the nodes have. The guard is only in what DAS Setup writes.
+void importSafeValues(ImportState &state)
+{
+    for (const QString &key : {u"security/closeSparkPage"_s, u"security/closeUnusedServers"_s,
+                               u"security/closeJmx"_s, u"security/closePlainHttp"_s})
+        setValueAt(state.plan, key, haveAllNodesClosed(state, key));
+    SecurityPlan &security = state.plan.security;
+    // The filter for Spark's pages would be a change, unless a deployment has written it.
+    const auto filtersPages = [](const NodeValue &filter) { return !filter.value.text.isEmpty(); };
+    if (conditionFlagsFor(state.profile, state.plan, {}).satisfies(u"spark.filtersPages"_s))
+        security.closesUnusedServers =
+            std::ranges::all_of(state.collectNodeValues(u"closed.sparkFilter"_s), filtersPages);
+    security.hasClusterPassword = security.clusterPasswordExists =
+        std::ranges::any_of(state.homes, [](const ImportedInstallation &home) {
+            return home.settingValue(u"members.password"_s).exists;
+        });
+    state.plan.cluster.closesEventPorts = true;
+}
+
 /// Imports the time zone if all servers and all of Spark's executors have the same one. Otherwise
 /// the plan gets none, so that it changes no node.
 void importTimeZone(ImportState &state)
@@ -254,6 +296,7 @@ void importSettings(ImportState &state)
     importTimeZone(state);
     importSparkCodec(state);
     state.plan.eventStore.innoDb = allNodesStoreEventsInInnoDb(state);
+    importSafeValues(state);
     importDatasourceSettings(state);
     importSvnCommitterNode(state);
     for (const ImportedInstallation &home : std::as_const(state.homes)) {

@@ -301,6 +301,7 @@ Result<ImportedCluster> importHomes(const OpenedInstallations &opened)
         checkNodeConfigurations(state);
         compareDeployedArtifacts(state);
         const bool hasStoredPlan = adoptStoredPlan(state);
+        state.plan.deploymentSync.allowsPlainHttp = usesPlainHttp(state.plan.deploymentSync);
         const bool isSingleServer = state.plan.nodes.size() == 1 && state.homes.first().runsAlone();
         if (isSingleServer)
             importStandaloneServer(state);

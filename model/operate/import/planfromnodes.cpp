@@ -1,5 +1,6 @@
 #include "operate/import/importedhome.h"
 
+#include "base/plan/planjson.h"
 #include "base/plan/planvalues.h"
 #include "base/plan/sshvalues.h"
 #include "base/plan/storedplan.h"
@@ -219,6 +220,16 @@ void keepStoredHostSettings(ImportState &state)
     }
 }
 
+/// Returns the stored plan in `json`. One of an older format gets the guard of the event ports, as
+/// it does when its author opens it.
+std::optional<ClusterPlan> readPlanToImport(const QByteArray &json)
+{
+    std::optional<ClusterPlan> plan = readStoredPlan(json);
+    if (plan)
+        plan->cluster.closesEventPorts = planFromJson(json, {}).value().cluster.closesEventPorts;
+    return plan;
+}
+
 Issue contradictedPlanIssue(const QString &message)
 {
     return {
@@ -259,7 +270,7 @@ void readStoredPlans(QList<ImportedInstallation> &homes)
             home.declaredRoles = home.history.installed().roles;
         const QByteArray json = home.history.installed().plan;
         if (!planByJson.contains(json))
-            planByJson.insert(json, readStoredPlan(json));
+            planByJson.insert(json, readPlanToImport(json));
         const std::optional<ClusterPlan> &plan = planByJson[json];
         if (!plan)
             continue;

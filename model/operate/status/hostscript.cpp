@@ -7,24 +7,22 @@
 #include "base/support/shellquote.h"
 #include "setup/output/nodebundles.h"
 #include "setup/output/nodescript.h"
+#include "setup/output/portguard.h"
 #include "setup/script/folderscript.h"
 
 namespace das {
 
 namespace {
 
-/// Returns the code of the script. It begins with the files of which portguard.sh makes a copy for
-/// the unit, and ends with the one that runs the command.
+/// Returns the code of the script. It begins with the part that root copies for the unit, and ends
+/// with the file that runs the command.
 QByteArray hostCode()
 {
-    QStringList paths =
-        u"run/output.sh run/owner.sh run/common.sh run/home.sh operate/log.sh "
-        "operate/network.sh operate/events.sh operate/portguard.sh run/java.sh"_s.split(u' ');
-    paths += kRunFiles + shellFilePaths(u"operate"_s);
-    paths.removeDuplicates();
-    paths.removeOne("operate/main.sh"_L1);
-    return "# The unit's copy of the script begins here.\n" + sharedServerCode() +
-           shellFiles(paths << u"operate/main.sh"_s);
+    QStringList paths = QStringList(u"run/java.sh"_s) + kRunFiles + shellFilePaths(u"operate"_s);
+    paths.removeIf([](const QString &path) {
+        return kPortGuardFiles.contains(path) || path == "operate/main.sh"_L1;
+    });
+    return portGuardCode() + shellFiles(paths << u"operate/main.sh"_s);
 }
 
 /// Generates the shell function `name`, which takes a command and runs it once for each of `lines`,
@@ -58,30 +56,6 @@ QStringList endpointsAsShellArguments(const QList<NetworkEndpoint> &connections,
                          shellQuoted(target.purpose));
     }
     return lines;
-}
-
-QString eventPortVariables(const NodeNeeds &needs, const NodePlan &node)
-{
-    const ClusterPlan &plan = needs.plan();
-    QString otherReceiver;
-    if (isHaWorker(plan, node)) {
-        for (const NodePlan &other : plan.nodesWith(Role::Receiver)) {
-            if (other.id != node.id && isHaWorker(plan, other))
-                otherReceiver = other.ip + u':' + needs.eventPorts(other).value(0);
-        }
-    }
-    return shellAssignment("event_ports"_L1, needs.eventPorts(node).join(u',')) +
-           shellAssignment("other_receiver"_L1, otherReceiver);
-}
-
-/// Returns the beginning of the script with which a unit closes the event ports.
-QString portGuardSettings(const NodeNeeds &needs, const NodePlan &node)
-{
-    return kScriptHeader +
-           u"# Written by DAS Setup. It closes the event ports while the server starts.\n"_s +
-           eventPortVariables(needs, node) +
-           shellAssignment("timeout"_L1, QString::number(needs.plan().ssh.timeoutSeconds)) +
-           serverPathVariables(needs.profile());
 }
 
 QString portListShellFunctions(const NodeNeeds &needs, const NodePlan &node)

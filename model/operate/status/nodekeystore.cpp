@@ -1,5 +1,6 @@
 #include "operate/status/nodekeystore.h"
 
+#include "base/document/planedit.h"
 #include "base/support/text.h"
 
 #include <QXmlStreamReader>
@@ -39,6 +40,19 @@ Result<QString> findNodeWithKey(QList<NodeState> nodes)
         .node;
 }
 
+/// Returns the password in cluster-password.properties, whose contents are given in hexadecimal.
+QString clusterPasswordIn(const QString &hex)
+{
+    constexpr DocumentKind kKind = DocumentKind::Properties;
+    return decodeDocument(kKind, QByteArray::fromHex(hex.toLatin1()), {})
+        .and_then([](const SourceText &source) {
+            EditOp op;
+            op.location = kClusterPasswordName;
+            return currentValue(kKind, source, op);
+        })
+        .value_or(QString());
+}
+
 QString unescapedXmlText(const QString &text)
 {
     QXmlStreamReader reader(u"<text>"_s + text + u"</text>"_s);
@@ -74,7 +88,8 @@ Result<NodeKeystore> readKeystoreFromNodes(const DeploymentInput &input, const N
             const QList<KeyValueLine> lines = parseKeyValueOutput(result.output);
             NodeKeystore keystore{
                 node, QByteArray::fromHex(valuesForKey(lines, "keystore"_L1).value(0).toLatin1()),
-                unescapedXmlText(valuesForKey(lines, "password"_L1).value(0))};
+                unescapedXmlText(valuesForKey(lines, "password"_L1).value(0)),
+                clusterPasswordIn(valuesForKey(lines, "cluster_password"_L1).value(0))};
             if (!isJksPasswordCorrect(keystore.bytes, keystore.password))
                 keystore.password.clear();
             return keystore;

@@ -75,6 +75,8 @@ Result<ChangeSet> ChangeCalculator::changesFor(const Baseline &baseline)
         return fail(missingPasswordMessage(missingNames.first()));
     if (!m_input.isPreview && !changes->refusalReason.isEmpty())
         return fail(changes->refusalReason);
+    if (!m_input.isPreview && changes->awaitsKeyPair)
+        return fail(missingKeyPairMessage());
     for (FileChange &file : changes->files) {
         if (!file.isBinary && !file.isNew)
             file.bytesInPack = bytesInPack(file.path);
@@ -116,11 +118,11 @@ QHash<QString, CopiedPeer> ChangeCalculator::copiedPeers(const QList<Baseline> &
     return peers;
 }
 
-bool ChangeCalculator::hasClusterOwnAdminPassword()
+bool ChangeCalculator::hasAnyMember(bool (*hasSetting)(PackFiles &files))
 {
-    return std::ranges::any_of(members(), [this](const Member &member) {
+    return std::ranges::any_of(members(), [&](const Member &member) {
         PackFiles settings(member.files.current(), m_profile);
-        return hasOwnAdminPassword(settings);
+        return hasSetting(settings);
     });
 }
 

@@ -9,6 +9,7 @@
 /// from the files of a configured peer if there is one, and otherwise from its own original files.
 /// In each case, a PlanApplier then makes the edits.
 
+#include "base/pack/packfiles.h"
 #include "base/pack/packinspection.h"
 #include "base/support/progresscallbacks.h"
 #include "setup/change/baseline.h"
@@ -39,8 +40,8 @@ public:
     /// node whose changes cannot be computed has none.
     QHash<QString, CopiedPeer> copiedPeers(const QList<Baseline> &baselines);
 
-    /// Returns true if a node is known to have another administrator's password than the default.
-    bool hasClusterOwnAdminPassword();
+    /// Returns true if the files of a node that belongs to the cluster satisfy `hasSetting`.
+    bool hasAnyMember(bool (*hasSetting)(PackFiles &files));
 
 private:
     /// A node that is known to be a member of the cluster.

@@ -116,7 +116,10 @@ struct ChangeSet {
     QStringList notes;
     /// The reason why the changes may be previewed but not deployed, or empty if there is none.
     QString refusalReason = {};
-    /// The certificate of the plan's keystore in the PEM format, or empty if the plan has none.
+    /// True if the node needs the plan's key pair, which is still to be created. These changes lack
+    /// it, and so are only a preview.
+    bool awaitsKeyPair = false;
+    /// The certificate that clients must trust, in the PEM format. Empty without a keystore.
     QByteArray certificatePem = {};
     /// The Secure Vault aliases of the datasources that keep their passwords while a new datasource
     /// gets its own.

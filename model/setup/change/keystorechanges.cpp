@@ -41,7 +41,9 @@ QList<KeystoreEntry> keptTruststoreEntries(QList<KeystoreEntry> entries,
         const ServerCertificate trusted = entry.certificate.value_or(ServerCertificate());
         // If the replaced keystore cannot be read, its key must not stay trusted either.
         const bool mayBeOwnKey =
-            replaced ? trusted.publicKey == replaced->publicKey : entry.alias == kDefaultKeyAlias;
+            replaced ? trusted.publicKey == replaced->publicKey ||
+                           (replaced->isIssuedBySigningKey() && trusted.subject == replaced->issuer)
+                     : entry.alias == kDefaultKeyAlias;
         return trusted.isWso2Default ||
                (entry.alias.startsWith(kDefaultKeyAlias) &&
                 (mayBeOwnKey || trusted.publicKey == certificate.publicKey));
@@ -52,9 +54,9 @@ QList<KeystoreEntry> keptTruststoreEntries(QList<KeystoreEntry> entries,
 /// Adds the certificate to the node's truststore, which keeps its other certificates and its
 /// password (facts: vault, truststore). If that is not possible, adds a note for the user.
 Result<> addCertificateToTruststore(const ProductProfile &profile, const PackSource &pack,
-                                    PackFiles &files, const ServerCertificate &certificate,
-                                    ChangeSet &changes)
+                                    PackFiles &files, const PlanKeystore &key, ChangeSet &changes)
 {
+    const ServerCertificate &certificate = key.inspection.certificate.value();
     const QString location = files.value(u"truststore.location"_s).text;
     const QString path = relativeKeystorePath(profile, location);
     const QString keystorePath = relativeKeystorePath(profile, kInstalledKeystoreLocation);
@@ -92,9 +94,12 @@ Result<> addCertificateToTruststore(const ProductProfile &profile, const PackSou
         const QList<KeystoreEntry> keptEntries = keptTruststoreEntries(
             entries, certificate,
             inspectInstalledKeystore(pack, profile, files).inspection.certificate);
+        QByteArray bytes = truststoreWithCertificate(keptEntries, certificate, password);
+        // With the signing key, a node also accepts a peer that has a renewed certificate already.
+        if (const auto signer = signingCertificate(key.bytes, key.inspection.alias))
+            bytes = truststoreWithCertificate(readJksEntries(bytes).value(), *signer, password);
         changes.files.append(binaryFileChange(
-            path, *file, truststoreWithCertificate(keptEntries, certificate, password),
-            truststore.mode,
+            path, *file, bytes, truststore.mode,
             Text::tr("Trusts the cluster's certificate instead of WSO2's default one")));
     } else if (!isTrustedBy(certificate, entries)) {
         changes.notes.append(manualImportNote);
@@ -196,7 +201,7 @@ Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
                      "it on the Security page, or run `das-setup keys`");
     if (!key.inspection.certificate)
         return {};
-    changes.certificatePem = key.inspection.certificate->toPem();
+    changes.certificatePem = key.certificateToTrust().value().toPem();
     PackFiles files(pack, profile);
     if (!isInstalled) {
         if (Result<> vaultKeyCheck = checkVaultKeyIsUnchanged(profile, pack, files, key,
@@ -209,7 +214,7 @@ Result<> addKeystoreFiles(const ProductProfile &profile, const PackSource &pack,
         changes.files.append(binaryFileChange(path, *installed, key.bytes, kOwnerOnlyMode,
                                               Text::tr("The cluster's key pair")));
     }
-    return addCertificateToTruststore(profile, pack, files, *key.inspection.certificate, changes);
+    return addCertificateToTruststore(profile, pack, files, key, changes);
 }
 
 } // namespace das

@@ -12,6 +12,7 @@
 #include "base/support/sha256.h"
 #include "setup/change/adminpassword.h"
 #include "setup/change/keystorechanges.h"
+#include "setup/change/secretchoice.h"
 #include "setup/change/settingeffects.h"
 #include "setup/change/settingrisks.h"
 
@@ -72,6 +73,15 @@ constexpr PlainSetting kPlainSettings[]{
     {"spark/symbolicLink", "spark.symbolicLink"},
     {.name = "spark/timeZone", .editId = "spark.timeZone", .label = "Time zone of Spark"},
     {"eventProcessor/persistence", "ha.persistence"},
+    {.name = "security/sparkPage",
+     .editId = "closed.sparkPage",
+     .label = "Page of Spark's application"},
+    {.name = "security/sparkRest", .editId = "closed.sparkRest", .label = "REST server of Spark"},
+    {.name = "security/hazelcastHttp",
+     .editId = "closed.hazelcastHttp",
+     .label = "HTTP interface of Hazelcast"},
+    {.name = "security/jmx", .editId = "closed.jmx", .label = "Remote JMX"},
+    {.name = "security/httpAddress", .editId = "closed.http", .label = "Address of the HTTP port"},
 };
 
 /// Returns the English name that a review has for the setting `planKey`. The keys of a node begin
@@ -154,6 +164,7 @@ public:
         addDatabases();
         addSubversion();
         addAdministrator();
+        addClusterPassword();
         addKey();
         return m_settings;
     }
@@ -367,7 +378,21 @@ private:
              .file = fileOf("admin.password")});
     }
 
-    /// Adds the key that the server uses. A renewed certificate has the same public key. A keystore
+    void addClusterPassword()
+    {
+        add({.name = u"security/clusterPassword"_s,
+             .after = hasClusterPassword(m_files)
+                          ? fingerprintOfPassword(m_files.value(u"members.password"_s))
+                          : QString(),
+             .label = u"Cluster password"_s,
+             .kind = SettingKind::Password,
+             .restartNeed = RestartNeed::AllServersTogether,
+             .risk = kClusterPasswordRisk,
+             .file = fileOf("members.password")});
+    }
+
+    /// Adds the key that the server uses. A renewed certificate has the same public key, and the
+    /// same signing key if it has one, because the publishers trust that. A keystore
     /// that cannot be read, or has an own key beside WSO2's, is known only by its bytes, and one
     /// outside the folder by its location.
     void addKey()
@@ -381,7 +406,9 @@ private:
             certificate = inspectKeystoreCached(keystore, {}).certificate;
         QString key = kDefaultSettingValue;
         if (certificate && !certificate->isWso2Default)
-            key = sha256HexDigest(certificate->publicKey);
+            key = sha256HexDigest(certificate->publicKey + (certificate->isIssuedBySigningKey()
+                                                                ? certificate->issuer
+                                                                : QByteArray()));
         else if (isOwnKeystore(keystore))
             key = sha256HexDigest(keystore);
         else if (!certificate && path != deployedKeystorePaths(m_profile).first())
@@ -429,6 +456,10 @@ QList<RecordedSetting> settingsOfStart(const ProductProfile &profile, const Clus
             {.name = u"node/javaHome"_s,
              .after = javaHome.isEmpty() ? kNoSettingValue : javaHome,
              .label = labelOfPlanKey(u"node/javaHome"_s),
+             .restartNeed = RestartNeed::None},
+            {.name = u"security/privateFiles"_s,
+             .after = plan.security.hasPrivateFiles ? u"on"_s : kNoSettingValue,
+             .label = labelOfPlanKey(u"security/privateFiles"_s),
              .restartNeed = RestartNeed::None}};
 }
 

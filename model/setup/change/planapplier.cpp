@@ -23,6 +23,8 @@ DAS_LOGGING_CATEGORY(lcChange, "change")
 
 namespace {
 
+constexpr qsizetype kMinClusterPasswordLength = 8;
+
 /// Returns true if the edits write one of `roleSystemProperties` (the system properties that select
 /// the node's roles) into the file as a Java option.
 bool setsRoleSystemProperties(const FileEdits &file, const QStringList &roleSystemProperties)
@@ -271,6 +273,8 @@ Result<QStringList> PlanApplier::neededPasswordNames(const NodePlan &node)
         !isKeystoreInstalled(m_profile, m_pack,
                              readRegularFile(m_plan.security.keystore).value_or(QByteArray())))
         names.append(kKeystorePasswordName);
+    if (m_plan.security.hasClusterPassword)
+        names.append(kClusterPasswordName);
     return names;
 }
 
@@ -324,6 +328,11 @@ Result<> PlanApplier::setPasswords(const Passwords &passwords)
         // checkAdminPassword() validates the administrator's password, but only if it is written.
         if (!value || name == kAdminPasswordName)
             continue;
+        if (name == kClusterPasswordName && value->size() < kMinClusterPasswordLength)
+            return failAtPlanSetting(planKeyForPassword(name),
+                                     {Text::tr("%1 must have at least %2 characters")
+                                          .arg(name)
+                                          .arg(kMinClusterPasswordLength)});
         if (const Result<> checked = checkPasswordCharacters(*value, name); !checked)
             return failAtPlanSetting(planKeyForPassword(name), checked.error());
     }
@@ -483,8 +492,8 @@ QString describeVaultedPasswords(const QString &nodeId, const QStringList &alias
 
 Result<> PlanApplier::addKeystoreChanges(ChangeSet &changes)
 {
-    if (m_plan.security.keystore == kNewKeystorePathPlaceholder)
-        changes.refusalReason = Text::tr("The cluster's key pair is not created yet");
+    changes.awaitsKeyPair =
+        m_plan.security.keystore == kNewKeystorePathPlaceholder && !m_origin.keepsKey;
     if (!m_planKeystore)
         return {};
     if (!m_keystoreChanges) {
@@ -590,6 +599,8 @@ QStringList missingRequiredPasswordNames(const ClusterPlan &plan, const Secrets 
         missingPasswordNames.append(kAdminPasswordName);
     if (hasKeystoreFile(plan) && !secrets.contains(kKeystorePasswordName))
         missingPasswordNames.append(kKeystorePasswordName);
+    if (plan.security.hasClusterPassword && !secrets.contains(kClusterPasswordName))
+        missingPasswordNames.append(kClusterPasswordName);
     return missingPasswordNames;
 }
 

@@ -58,6 +58,9 @@ Passwords choosePasswords(const DeploymentInput &input, const NodePlan &node,
     QStringList needed;
     for (const QString &name : neededNames)
         needed.append(effectivePasswordName(input.plan, node, name, available));
+    // A cluster keeps its password whatever the plan says, and each node needs it to take part.
+    if (installed.contains(kClusterPasswordName))
+        needed.append(kClusterPasswordName);
 
     const auto choose = [&](const QString &name) -> Password {
         using enum Password::State;
@@ -116,6 +119,8 @@ Secrets installedPasswords(const DeploymentInput &input, const NodePlan &node,
         add(kSvnPasswordName, files.value(u"sync.password"_s));
     if (hasOwnAdminPassword(files))
         add(kAdminPasswordName, files.value(u"admin.password"_s));
+    if (hasClusterPassword(files))
+        add(kClusterPasswordName, files.value(u"members.password"_s));
     for (const QString &name : std::as_const(uncertainNames))
         passwords.remove(name);
     return passwords;
@@ -125,6 +130,17 @@ QString missingPasswordMessage(const QString &name)
 {
     return Text::tr("%1 is missing. Enter this password in the window, or use --secrets FILE")
         .arg(name);
+}
+
+bool hasClusterPassword(PackFiles &files)
+{
+    return !files.value(u"members.password"_s).text.isEmpty();
+}
+
+QString missingKeyPairMessage()
+{
+    return Text::tr("The cluster's key pair is not created yet. Open the Review page, or run "
+                    "`das-setup keys`. If some nodes have it already, add --from-nodes");
 }
 
 QString differingPasswordsAdvice()

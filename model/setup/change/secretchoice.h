@@ -6,6 +6,7 @@
 /// password that was mistyped for a connection test, or that a colleague has changed since,
 /// therefore cannot replace one that works.
 
+#include "base/pack/packfiles.h"
 #include "setup/change/deploymentinput.h"
 #include "setup/change/nodefiles.h"
 #include "setup/change/password.h"
@@ -23,14 +24,20 @@ Passwords choosePasswords(const DeploymentInput &input, const NodePlan &node,
                           const QStringList &neededNames, const NodeFiles *configured,
                           bool keepsPasswords);
 
-/// Returns the passwords that `pack` has for the servers and the users of the plan, and for the
-/// administrator. A password is left out if it cannot be read, or if two datasources disagree about
-/// it.
+/// Returns the passwords that `pack` has for the servers and the users of the plan, for the
+/// administrator and for the cluster. A password is left out if it cannot be read, or if two
+/// datasources disagree about it.
 Secrets installedPasswords(const DeploymentInput &input, const NodePlan &node,
                            const PackSource &pack);
 
 /// Returns the translated message that asks for the missing password `name`.
 QString missingPasswordMessage(const QString &name);
+
+/// Returns true if a node's `files` have the cluster password.
+bool hasClusterPassword(PackFiles &files);
+
+/// Returns the translated message for changes that lack the key pair of their plan.
+QString missingKeyPairMessage();
 
 /// Returns the translated instruction that gives all nodes the same password again.
 QString differingPasswordsAdvice();

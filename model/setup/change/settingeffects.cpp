@@ -96,6 +96,7 @@ SettingEffects compareSettings(const ProductProfile &profile, const PackSource &
         comparePassword(kSvnPasswordName, u"sync.password"_s);
     comparePassword(kKeystorePasswordName, u"keystore.password"_s);
     comparePassword(kAdminPasswordName, u"admin.password"_s);
+    comparePassword(kClusterPasswordName, u"members.password"_s);
     effects.changedPasswordNames.removeDuplicates();
     if (previous.retentionDays() == 0 || next.retentionDays() < previous.retentionDays())
         effects.newRetentionDays = next.retentionDays();

@@ -11,6 +11,9 @@ namespace {
 using RiskTrigger = RiskRule::Trigger;
 using RiskScope = RiskRule::Scope;
 
+constexpr QLatin1StringView kSplitClusterText{
+    "The node can join only nodes with the same password. All must get it, and stop together."};
+
 // The facts behind these texts are in (facts: vault, new key; registry, administrator; registry,
 // shared registry; event store, purging; subversion, working copy; time zones, daily sums).
 constexpr RiskRule kRiskRules[]{
@@ -24,6 +27,8 @@ constexpr RiskRule kRiskRules[]{
      "The user database keeps its own password. Make sure that the new one is valid there."_L1},
     {kServicePasswordRisk, RiskTrigger::OwnToOwn, RiskScope::HasRun,
      "The server fails after its restart if the new password is outdated or not valid yet."_L1},
+    {kClusterPasswordRisk, RiskTrigger::FromOwn, RiskScope::Always, kSplitClusterText},
+    {kClusterPasswordRisk, RiskTrigger::AnyChange, RiskScope::HasRun, kSplitClusterText},
     {kPurgingRisk, RiskTrigger::Lower, RiskScope::HasRun,
      "Older events will be deleted, and on DAS also the older results of Spark scripts."_L1},
     {kDataLeftBehindRisk, RiskTrigger::FromOwn, RiskScope::HasRun,

@@ -14,6 +14,7 @@ namespace das {
 inline constexpr QLatin1StringView kKeyRisk{"key-change"};
 inline constexpr QLatin1StringView kAdminPasswordRisk{"password-change"};
 inline constexpr QLatin1StringView kServicePasswordRisk{"service-password"};
+inline constexpr QLatin1StringView kClusterPasswordRisk{"cluster-password"};
 inline constexpr QLatin1StringView kPurgingRisk{"purging"};
 inline constexpr QLatin1StringView kDataLeftBehindRisk{"data-left-behind"};
 inline constexpr QLatin1StringView kRegistryLossRisk{"registry-loss"};

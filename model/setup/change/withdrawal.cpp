@@ -97,6 +97,8 @@ QList<FileEdits> editsOfPlan(const ProductProfile &profile, const InstalledSetti
     Passwords passwords{{kSvnPasswordName, Password::State::Missing}};
     for (const QString &key : settings.datasourcesByDatabaseKey.keys())
         passwords.append({databasePasswordName(key), Password::State::Missing});
+    if (plan.security.hasClusterPassword)
+        passwords.append({kClusterPasswordName, Password::State::Missing});
     const Secrets secrets = textsForFiles(passwords);
     const ClusterPlan storedPlan = planToStore(plan);
     return collectEditsPerFile(
@@ -259,7 +261,9 @@ Result<QList<FileChange>> withdrawSettings(const ProductProfile &profile, const 
         return {};
     const OverlayPack original = files.original();
     const InstalledSettings settings = readOriginalSettings(profile, original);
-    const QList<FileEdits> planned = editsOfPlan(profile, settings, plan, node);
+    ClusterPlan withPassword = plan;
+    withPassword.security.hasClusterPassword = true; // No plan takes that password away.
+    const QList<FileEdits> planned = editsOfPlan(profile, settings, withPassword, node);
     QList<FileEdits> stored = editsOfStoredPlan(profile, settings, files);
     if (isStoredPlanOutdated(node, files)) {
         // A datasource that the plan lacks can still be in use, so only optional settings go.

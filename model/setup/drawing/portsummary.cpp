@@ -56,7 +56,7 @@ QString portSummary(const QList<EffectivePort> &ports, const NodePlan &node)
 {
     QList<LabelledPort> listedPorts;
     for (const EffectivePort &port : ports)
-        if (port.peerKind != "none"_L1)
+        if (port.peerKind != "none"_L1 && port.peerKind != "local"_L1)
             listedPorts.append(toLabelledPort(port));
     if (listedPorts.isEmpty())
         listedPorts.append({0, Text::tr("Cluster"), node.port});

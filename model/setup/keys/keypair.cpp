@@ -1,6 +1,7 @@
 #include "setup/keys/keypair.h"
 
 #include "base/pack/keytool.h"
+#include "base/pack/signingkey.h"
 #include "base/support/fileio.h"
 #include "base/support/log.h"
 #include "base/support/shellquote.h"
@@ -36,9 +37,22 @@ QString unusedKeystorePath(const QString &planFile)
     const QString plan = QFileInfo(planFile).absoluteFilePath();
     QString path = pathWithSuffix(plan, u".jks"_s);
     for (int number = 2;
-         QFileInfo::exists(path) || QFileInfo::exists(certificatePathForKeystore(path)); ++number)
+         QFileInfo::exists(path) || QFileInfo::exists(certificatePathForKeystore(path)) ||
+         QFileInfo::exists(signingKeyPathForKeystore(path));
+         ++number)
         path = pathWithSuffix(plan, u"-%1.jks"_s.arg(number));
     return path;
+}
+
+/// Returns the signing key beside the keystore at `keystorePath`, and creates it if it is missing.
+Result<QByteArray> ensureSigningKeyExists(const QString &keystorePath)
+{
+    const QString path = signingKeyPathForKeystore(keystorePath);
+    if (QFileInfo::exists(path))
+        return readRegularFile(path);
+    return generateSigningKey().and_then([&path](const QByteArray &key) {
+        return writeFile(path, key, kPrivateFileMode).transform([&key] { return key; });
+    });
 }
 
 Result<QByteArray> renewedKeystore(const ClusterPlan &plan, const QByteArray &keystore,
@@ -46,23 +60,34 @@ Result<QByteArray> renewedKeystore(const ClusterPlan &plan, const QByteArray &ke
 {
     const KeystoreInspectionResult inspection = inspectKeystoreCached(keystore, {});
     const ServerCertificate certificate = inspection.certificate.value_or(ServerCertificate());
-    if (!certificate.isSelfSigned())
+    if (!certificate.isRenewable())
         return fail(Text::tr("An authority has issued this certificate. Request a new one for the "
                              "same key with keytool -certreq, and import it with keytool "
                              "-importcert"),
                     plan.security.keystore);
     QStringList names = certificate.names + validCertificateNames(plan);
     names.removeDuplicates();
-    return withRenewedCertificate(keystore, inspection.alias, names, password);
+    if (certificate.isSelfSigned())
+        return withRenewedCertificate(keystore, inspection.alias, names, password);
+    return ensureSigningKeyExists(plan.security.keystore)
+        .and_then([&](const QByteArray &signingKey) {
+            return withReissuedCertificate(keystore, inspection.alias, names, password, signingKey)
+                .transform_error([&plan](Error error) {
+                    error.file = signingKeyPathForKeystore(plan.security.keystore);
+                    return error;
+                });
+        });
 }
 
-/// Writes the certificate of the JKS `keystore` to a PEM file next to `path`, the keystore's path.
-/// The keystore itself is not written.
+/// Writes the certificate for clients of the JKS `keystore` to a PEM file next to `path`, the
+/// keystore's path. The keystore itself is not written.
 Result<KeyPair> exportCertificate(const QString &path, const QByteArray &keystore)
 {
-    const KeyPair keyPair{
-        path, inspectKeystoreCached(keystore, {}).certificate.value_or(ServerCertificate())};
-    return writeFile(certificatePathForKeystore(path), keyPair.certificate.toPem(), kPublicFileMode)
+    const PlanKeystore key{keystore, inspectKeystoreCached(keystore, {})};
+    const KeyPair keyPair{path, key.inspection.certificate.value_or(ServerCertificate())};
+    return writeFile(certificatePathForKeystore(path),
+                     key.certificateToTrust().value_or(ServerCertificate()).toPem(),
+                     kPublicFileMode)
         .transform([&keyPair] { return keyPair; });
 }
 
@@ -127,7 +152,7 @@ QStringList hostNamesMissingFromCertificate(const ServerCertificate &certificate
             name.contains(address) ||
             (name == "localhost"_L1 && !plan.cluster.loadBalancerHostName.isEmpty());
         return certificate.isValidFor(name) || name == "127.0.0.1"_L1 ||
-               (caCertificateMayOmitName && !certificate.isSelfSigned());
+               (caCertificateMayOmitName && !certificate.isRenewable());
     });
     return names;
 }
@@ -135,6 +160,11 @@ QStringList hostNamesMissingFromCertificate(const ServerCertificate &certificate
 QString certificatePathForKeystore(const QString &keystore)
 {
     return pathWithSuffix(keystore, u"-certificate.pem"_s);
+}
+
+QString signingKeyPathForKeystore(const QString &keystore)
+{
+    return pathWithSuffix(keystore, u"-signing.key"_s);
 }
 
 QString certificateImportCommand(const ClusterPlan &plan, const QString &certificateFile)
@@ -146,13 +176,17 @@ QString certificateImportCommand(const ClusterPlan &plan, const QString &certifi
 Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &planFile,
                                     const QString &password, CertificateRenewal renewal)
 {
-    const auto saveKeystoreNextToPlan = [&planFile](const QByteArray &keystore) {
-        return saveKeyPair(unusedKeystorePath(planFile), keystore);
-    };
     if (!hasKeystoreFile(plan)) {
         const LoggedTask task(lcKeys(), u"create a key pair"_s);
-        return task.logged(generateKeystore(validCertificateNames(plan), password)
-                               .and_then(saveKeystoreNextToPlan));
+        const QString path = unusedKeystorePath(planFile);
+        return task.logged(ensureSigningKeyExists(path)
+                               .and_then([&](const QByteArray &signingKey) {
+                                   return generateKeystore(validCertificateNames(plan), password,
+                                                           signingKey);
+                               })
+                               .and_then([&path](const QByteArray &keystore) {
+                                   return saveKeyPair(path, keystore);
+                               }));
     }
     const Result<PlanKeystore> key = readPlanKeystore(plan, password);
     if (!key)
@@ -163,7 +197,7 @@ Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &plan
         keystore = renewedKeystore(plan, *keystore, password);
     return keystore.and_then([&](const QByteArray &bytes) {
         if (key->inspection.isPkcs12)
-            return saveKeystoreNextToPlan(bytes);
+            return saveKeyPair(unusedKeystorePath(planFile), bytes);
         return bytes == key->bytes ? exportCertificate(plan.security.keystore, bytes)
                                    : saveKeyPair(plan.security.keystore, bytes);
     });
@@ -186,7 +220,7 @@ QString certificateRenewalAdvice(const ServerCertificate &certificate)
         return keyPairCreationAdvice();
     // Always advise renewing the certificate with the existing private key. With a new key, Secure
     // Vault could no longer decrypt its passwords (facts: vault, new key).
-    return certificate.isSelfSigned()
+    return certificate.isRenewable()
                ? Text::tr("Renew it with the same key: with the keystore in the plan, click Renew "
                           "certificate on the Security page, or run `das-setup keys --renew`. Then "
                           "deploy")
@@ -195,10 +229,8 @@ QString certificateRenewalAdvice(const ServerCertificate &certificate)
 
 QString keyPairCreationAdvice()
 {
-    const QString advice =
-        Text::tr("Give the cluster its own key pair on the Security page, or run `das-setup keys`");
-    const Result<QString> keytool = findKeytool();
-    return keytool ? advice : keytool.error().message + u". "_s + advice;
+    return Text::tr(
+        "Give the cluster its own key pair on the Security page, or run `das-setup keys`");
 }
 
 } // namespace das

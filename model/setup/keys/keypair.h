@@ -19,7 +19,7 @@ void relativizeKeystorePath(ClusterPlan &plan, const QDir &planFolder);
 /// itself (facts: vault, certificate names). The first one is the certificate's common name.
 QStringList certificateNames(const ClusterPlan &plan);
 
-/// Returns true if keytool accepts the host name `name` in a certificate. It rejects underscores,
+/// Returns true if a certificate can have the host name `name`. Java rejects underscores,
 /// for example.
 bool isValidCertificateName(const QString &name);
 
@@ -29,9 +29,12 @@ bool isValidCertificateName(const QString &name);
 QStringList hostNamesMissingFromCertificate(const ServerCertificate &certificate,
                                             const ClusterPlan &plan);
 
-/// Returns the path of the PEM file that contains a keystore's certificate, such as
+/// Returns the path of the PEM file that has the certificate for the clients of a keystore, such as
 /// "orders-certificate.pem" for "orders.jks".
 QString certificatePathForKeystore(const QString &keystore);
+
+/// Returns the path of the key that signs a keystore's certificate, such as "orders-signing.key".
+QString signingKeyPathForKeystore(const QString &keystore);
 
 /// Returns the keytool command that imports `certificateFile` into the truststore of a client that
 /// publishes events.
@@ -52,9 +55,13 @@ struct KeyPair {
 /// PKCS #12 format, a JKS copy is saved next to `planFile`. An existing private key is never
 /// replaced. Renewing a certificate keeps its host names and adds the plan's new host names.
 ///
-/// The function runs keytool, and blocks for a few seconds. It fails if keytool is missing, if
-/// readPlanKeystore() fails, or if a file cannot be written. It also fails if it is asked to renew
-/// a certificate that is not self-signed. A failure leaves the existing keystore unchanged.
+/// If the signing key is not beside the keystore, a renewal creates another one, which the clients
+/// must then import.
+///
+/// A conversion and the renewal of a self-signed certificate run keytool, and fail without it. The
+/// function also fails if readPlanKeystore() does, if a file cannot be written, or if it is asked
+/// to renew the certificate of a foreign authority. A failure leaves the existing keystore
+/// unchanged.
 Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &planFile,
                                     const QString &password, CertificateRenewal renewal);
 
@@ -67,8 +74,7 @@ Result<KeyPair> saveKeystoreOfNodes(const ClusterPlan &plan, const QString &plan
 /// Returns instructions for replacing a certificate that is about to expire or lacks a host name.
 QString certificateRenewalAdvice(const ServerCertificate &certificate);
 
-/// Returns instructions for giving the cluster its own key pair. If Java's keytool is missing, they
-/// begin with its installation.
+/// Returns instructions for giving the cluster its own key pair.
 QString keyPairCreationAdvice();
 
 } // namespace das

@@ -17,6 +17,14 @@ struct PlanKeystore {
     /// The keystore's key aliases and certificate. The certificate is missing if the keystore is a
     /// PKCS #12 file whose password is unknown.
     KeystoreInspectionResult inspection;
+
+    /// Returns the certificate that clients import: that of the signing key, or else the server's.
+    std::optional<ServerCertificate> certificateToTrust() const
+    {
+        return signingCertificate(bytes, inspection.alias).or_else([this] {
+            return inspection.certificate;
+        });
+    }
 };
 
 /// Reads the keystore file that `plan` names. The plan must have one. Fails if the file is

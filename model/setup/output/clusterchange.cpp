@@ -104,6 +104,8 @@ QString describePasswordChange(const QString &name)
         return Text::tr("The administrator's password changes.");
     if (name == kKeystorePasswordName)
         return Text::tr("The keystore password changes.");
+    if (name == kClusterPasswordName)
+        return Text::tr("The cluster password changes.");
     return name == kSvnPasswordName ? Text::tr("The Subversion password changes.")
                                     : Text::tr("The database password changes.");
 }

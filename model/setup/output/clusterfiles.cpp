@@ -87,7 +87,7 @@ QByteArray firewallRulesForNodePorts(const ProductProfile &profile, const Cluste
         if (port.peerKind == "cluster"_L1)
             from = firewallEndpointForNodes(plan, nodesByPortId[port.id]);
         QString purpose = port.description;
-        if (port.peerKind == "closed"_L1) {
+        if (port.peerKind == "closed"_L1 || port.peerKind == "unprotected"_L1) {
             from.name = u"KEEP CLOSED"_s;
             purpose += u": no other host needs it, and it has no sign-in or no encryption"_s;
         }

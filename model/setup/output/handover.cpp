@@ -180,10 +180,11 @@ QList<HandoverStep> stepsBeforeRestart(const ClusterPlan &plan, const RemainingW
     const bool hasReceivers = !plan.nodesWith(Role::Receiver).isEmpty();
     QList<HandoverStep> steps;
     if (hasReceivers && change.changesCertificate())
-        steps.append({u"clients"_s, Text::tr("Owners of the publishers"),
-                      Text::tr("Trust the new certificate before any node restarts, and keep the "
-                               "present one. Otherwise the publishers send nothing."),
-                      hasKeystoreFile(plan) ? QStringList(kCertificateFileName) : QStringList()});
+        steps.append(
+            {u"clients"_s, Text::tr("Owners of the publishers"),
+             Text::tr("Trust the new certificate before any node restarts, and keep the "
+                      "present one. Otherwise the publishers send nothing."),
+             plan.security.keystore.isEmpty() ? QStringList() : QStringList(kCertificateFileName)});
     if (!work.isNewCluster() && change.changedPasswordNames.contains(kAdminPasswordName))
         steps.append({u"check"_s, Text::tr("Change the administrator's password"),
                       adminPasswordChangeAdvice() + u". "_s +
@@ -287,7 +288,7 @@ HandoverStep stepForPublishers(const ClusterPlan &plan, const RemainingWork &wor
                       Text::tr("Owners of the publishers"),
                       Text::tr("Enter the receiver URL."),
                       {u"clients.md"_s}};
-    if (hasKeystoreFile(plan) && work.isNewCluster()) {
+    if (!plan.security.keystore.isEmpty() && work.isNewCluster()) {
         step.task = Text::tr("Trust the certificate, and enter the receiver URL.");
         step.clusterFiles.append(kCertificateFileName);
     }

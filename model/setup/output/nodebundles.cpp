@@ -211,7 +211,9 @@ QList<EffectivePort> portsToKeepClosed(const ProductProfile &profile, const Clus
                                        const NodePlan &node)
 {
     QList<EffectivePort> ports = effectivePorts(profile, plan, node);
-    ports.removeIf([](const EffectivePort &port) { return port.peerKind != "closed"_L1; });
+    ports.removeIf([](const EffectivePort &port) {
+        return port.peerKind != "closed"_L1 && port.peerKind != "unprotected"_L1;
+    });
     return ports;
 }
 

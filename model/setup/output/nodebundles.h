@@ -46,7 +46,7 @@ QList<EffectivePort> portsToOpen(const ProductProfile &profile, const ClusterPla
                                  const NodePlan &node);
 
 /// Returns the ports of `node` that no other host needs, and that have no sign-in or no encryption
-/// (facts: ports, ports to keep closed).
+/// (facts: ports, closed servers).
 QList<EffectivePort> portsToKeepClosed(const ProductProfile &profile, const ClusterPlan &plan,
                                        const NodePlan &node);
 

@@ -126,8 +126,10 @@ QVariantMap requirementValues(const NodeNeeds &needs, const NodePlan &node,
     const QString ownAddress =
         runsSparkWorker(plan, node) && looksLikeIpAddress(node.ip) ? node.ip : QString();
     QStringList closedPorts;
+    QStringList unprotectedPorts;
     for (const EffectivePort &port : portsToKeepClosed(profile, plan, node))
-        closedPorts.append(QString::number(port.number));
+        (port.peerKind == "closed"_L1 ? closedPorts : unprotectedPorts)
+            .append(QString::number(port.number));
     return {{u"memory"_s, isAnalyzer ? 6 : 4},
             {u"disk"_s, (workingSpaceMegabytes(plan, node) + 1023) / 1024},
             {u"packName"_s, pack},
@@ -139,6 +141,10 @@ QVariantMap requirementValues(const NodeNeeds &needs, const NodePlan &node,
             {u"services"_s, services},
             {u"ports"_s, portsByPeers(portsToOpen(profile, plan, node), plan)},
             {u"closedPorts"_s, closedPorts.join(u' ')},
+            {u"unprotectedPorts"_s, unprotectedPorts.join(u',')},
+            {u"pagesTable"_s, u"das"_s + unprotectedPorts.value(0)},
+            {u"hasPortGuard"_s, needs.hasPortGuard(node)},
+            {u"umask"_s, needs.umask()},
             {u"needsSingleInterface"_s, isAnalyzer && !profile.traits.readsSparkLocalIp},
             {u"needsEqualTimeZones"_s, plan.cluster.timeZone.isEmpty() && plan.nodes.size() > 1},
             {u"hasHostNames"_s, !needs.hostsLines().isEmpty()},

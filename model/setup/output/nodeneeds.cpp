@@ -1,5 +1,6 @@
 #include "setup/output/nodeneeds.h"
 
+#include "base/pack/jardownloads.h"
 #include "base/plan/sparklinks.h"
 #include "base/profile/startline.h"
 #include "setup/output/nodebundles.h"
@@ -71,9 +72,27 @@ QString NodeNeeds::javaHome(const NodePlan &node) const
     return node.javaHome.isEmpty() ? m_plan.cluster.javaHome : node.javaHome;
 }
 
+bool NodeNeeds::hasPortGuard(const NodePlan &node) const
+{
+    return m_plan.cluster.closesEventPorts && !eventPorts(node).isEmpty();
+}
+
+QString NodeNeeds::umask() const
+{
+    return m_plan.security.hasPrivateFiles ? u"027"_s : QString();
+}
+
 QString NodeNeeds::javaVersions() const
 {
-    return m_profile.traits.needsJava8 ? u"1.8"_s : u"1.7 1.8"_s;
+    const auto hasDriverForJava8 = [](const DatabaseConnection &connection) {
+        const QString jar = connection.driverJar.isEmpty()
+                                ? QString(driverToDownload(connection).name)
+                                : connection.driverJar;
+        return identifyJarByFileName(jar).isConnectorJ8OrLater();
+    };
+    return m_profile.traits.needsJava8 || std::ranges::any_of(m_plan.connections, hasDriverForJava8)
+               ? u"1.8"_s
+               : u"1.7 1.8"_s;
 }
 
 } // namespace das

@@ -45,6 +45,10 @@ public:
     QString javaHome(const NodePlan &node) const;
     /// Returns the beginnings of the Java versions on which the product runs, such as "1.7 1.8".
     QString javaVersions() const;
+    /// Returns true if the unit of `node` keeps its event ports closed while the server starts.
+    bool hasPortGuard(const NodePlan &node) const;
+    /// Returns the umask with which the servers start, or an empty string for that of their user.
+    QString umask() const;
 
 private:
     const ProductProfile &m_profile;

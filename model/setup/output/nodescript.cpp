@@ -1,6 +1,8 @@
 #include "setup/output/nodescript.h"
 
 #include "base/support/fileio.h"
+#include "base/support/shellquote.h"
+#include "setup/output/nodebundles.h"
 
 #include <QDir>
 
@@ -11,6 +13,24 @@ static void initNodeResources()
 }
 
 namespace das {
+
+QString shellAssignment(QLatin1StringView variable, const QString &value)
+{
+    return variable + u'=' + shellQuoted(value) + u'\n';
+}
+
+QString shellFlagAssignment(QLatin1StringView variable, bool isSet)
+{
+    return shellAssignment(variable, isSet ? u"1"_s : u"0"_s);
+}
+
+QString serverPathVariables(const ProductProfile &profile)
+{
+    return shellAssignment("analytics_folder"_L1, profile.analyticsFolder()) +
+           shellAssignment("launcher"_L1, profile.launcher) +
+           shellAssignment("configuration"_L1, profile.configuration) +
+           shellAssignment("log"_L1, logFile(profile));
+}
 
 QStringList shellFilePaths(const QString &folder)
 {

@@ -6,7 +6,19 @@
 #include <QByteArray>
 #include <QStringList>
 
+#include "base/profile/productprofile.h"
+
 namespace das {
+
+/// The first lines of the generated scripts. They turn off ShellCheck's warnings about dollar signs
+/// in single quotes and about variables that a subshell changes, which are intended.
+inline const QString kScriptHeader =
+    u"#!/bin/sh\n# shellcheck disable=SC2016,SC2030,SC2031\nset -u\nLC_ALL=C\nexport LC_ALL\n"_s;
+
+QString shellAssignment(QLatin1StringView variable, const QString &value);
+QString shellFlagAssignment(QLatin1StringView variable, bool isSet);
+/// Returns the settings that locate the server, its configuration and its log in a folder.
+QString serverPathVariables(const ProductProfile &profile);
 
 /// Returns the paths of the scripts in `folder`, relative to resources/node/ and sorted by name.
 QStringList shellFilePaths(const QString &folder);

@@ -69,6 +69,9 @@ void addServer(RecordLines &lines, const NodeNeeds &needs, const NodePlan &node,
     for (const QString &path : startScriptPaths(profile))
         lines.add("script", path);
     lines.add("start", startCommandLine(profile, node, changes.areRolesSetInStartScript));
+    lines.add("umask", needs.umask());
+    lines.add("event-port", needs.eventPorts(node).value(0));
+    lines.add("port-guard", needs.hasPortGuard(node) ? u"yes"_s : QString());
     lines.add("timeout", QString::number(plan.ssh.timeoutSeconds));
     lines.add("java-home", needs.javaHome(node));
     lines.add("java-versions", needs.javaVersions());

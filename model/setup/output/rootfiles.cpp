@@ -4,6 +4,7 @@
 #include "base/support/shellquote.h"
 #include "setup/output/documenttemplate.h"
 #include "setup/output/nodebundles.h"
+#include "setup/output/portguard.h"
 
 namespace das {
 
@@ -18,9 +19,9 @@ QString escapedUnitArgument(QString text)
         .replace(u'$', u"$$"_s);
 }
 
-QByteArray systemdUnit(const ProductProfile &profile, const NodePlan &node,
-                       const ChangeSet &changes)
+QByteArray systemdUnit(const NodeNeeds &needs, const NodePlan &node, const ChangeSet &changes)
 {
+    const ProductProfile &profile = needs.profile();
     return renderDocument(
         u"node.service"_s,
         {{u"service"_s, serviceName(node)},
@@ -30,6 +31,8 @@ QByteArray systemdUnit(const ProductProfile &profile, const NodePlan &node,
          {u"homePath"_s,
           node.home.isEmpty() ? u"@DAS_HOME@"_s : QString(node.home).replace(u'%', u"%%"_s)},
          {u"serverFolder"_s, profile.analyticsFolder()},
+         {u"umask"_s, needs.umask()},
+         {u"hasPortGuard"_s, needs.hasPortGuard(node)},
          {u"launcher"_s, profile.launcher},
          {u"options"_s, launcherOptions(profile, node, changes.areRolesSetInStartScript)},
          {u"sparkAddress"_s, sparkBindAddress(profile, node)}});
@@ -50,8 +53,12 @@ QByteArray hostsFileBlock(const QString &lines, const NodePlan &node)
 QMap<QString, QByteArray> filesForRoot(const NodeNeeds &needs, const NodePlan &node,
                                        const ChangeSet &changes)
 {
-    return {{u"hosts"_s, hostsFileBlock(needs.hostsLines(), node)},
-            {serviceName(node) + u".service"_s, systemdUnit(needs.profile(), node, changes)}};
+    QMap<QString, QByteArray> files{
+        {u"hosts"_s, hostsFileBlock(needs.hostsLines(), node)},
+        {serviceName(node) + u".service"_s, systemdUnit(needs, node, changes)}};
+    if (needs.hasPortGuard(node))
+        files.insert(serviceName(node) + u".ports.sh"_s, portGuardScript(needs, node));
+    return files;
 }
 
 QStringList sparkSymlinkCommands(const NodeNeeds &needs, const NodePlan &node)

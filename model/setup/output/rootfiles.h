@@ -2,7 +2,7 @@
 
 /// \file
 /// Generates what root needs to prepare the host of a node: the lines for
-/// the hosts file, the systemd unit, and the commands for Spark's links.
+/// the hosts file, the systemd unit with its guard, and the commands for Spark's links.
 
 #include "setup/output/nodeneeds.h"
 

@@ -244,6 +244,11 @@ QVariantMap settingValues(const ProductProfile &profile, const ClusterPlan &plan
     const int retentionDays = plan.eventStore.eventRetentionDays;
     const QList<QStringList> startGroups = firstStartOrder(plan);
     return {
+        {u"hasClosedPorts"_s,
+         std::ranges::any_of(plan.nodes,
+                             [&](const NodePlan &node) {
+                                 return !portsToKeepClosed(profile, plan, node).isEmpty();
+                             })},
         {u"hasKeystore"_s, hasKeystoreFile(plan)},
         {u"hasOwnAdminPassword"_s, plan.security.hasCustomAdminPassword},
         {u"hasClients"_s, !plan.nodesWith(Role::Receiver).isEmpty()},

@@ -273,6 +273,11 @@ QStringList describeReplacedSecrets(const DeploymentInput &input, const Comparis
          Text::tr("These bundles have another key than the files or the earlier bundles of: %1. If "
                   "you intend that, tell their administrators to install with --accept key-change. "
                   "Otherwise, create the bundles again with the cluster's keystore.")},
+        {kClusterPasswordRisk,
+         Text::tr("These bundles have another cluster password than the files or the earlier "
+                  "bundles of: %1. If you intend that, tell their administrators to install with "
+                  "--accept cluster-password. Otherwise, create the bundles again with the "
+                  "cluster's password.")},
         {kServicePasswordRisk,
          Text::tr("These bundles have another database or Subversion password than the files or "
                   "the earlier bundles of: %1. If you intend that, tell their administrators to "
@@ -369,6 +374,7 @@ Result<BundleReview> reviewBundles(const DeploymentInput &input, const QString &
         const Passwords passwords = whole.review.passwords;
         const QStringList missingNames = namesOf(passwords, Password::State::Missing);
         BundleReview result{whole.review, passwordRequestFor(input, whole.comparison)};
+        result.needsFirstKeyPair = whole.comparison.needsFirstKeyPair;
         if (missingNames.isEmpty())
             result.secretWarnings = describeReplacedSecrets(input, whole.comparison, earlier);
         // Copies of the nodes' files tell more than the bundles that were installed in them.

@@ -4,6 +4,8 @@
 #include "base/profile/startline.h"
 #include "base/support/log.h"
 #include "base/support/oneline.h"
+#include "setup/change/adminpassword.h"
+#include "setup/change/secretchoice.h"
 
 #include <algorithm>
 
@@ -126,10 +128,14 @@ PendingChanges pendingChangesOf(const DeploymentInput &input, const Baseline &ba
 
 PasswordRequest passwordRequestFor(const DeploymentInput &input, const Comparison &comparison)
 {
-    return {.names = namesOf(comparison.passwords, Password::State::Missing),
-            .offersFurtherUsers = comesFromUser(comparison.passwords, kDatabasePasswordName),
-            .mayGenerateAdminPassword =
-                comparison.isFirstAdminPassword && !input.plan.security.adminPasswordExists};
+    PasswordRequest request{.names = namesOf(comparison.passwords, Password::State::Missing),
+                            .offersFurtherUsers =
+                                comesFromUser(comparison.passwords, kDatabasePasswordName)};
+    if (comparison.isFirstAdminPassword && !input.plan.security.adminPasswordExists)
+        request.generatableNames.append(kAdminPasswordName);
+    if (comparison.isFirstClusterPassword && !input.plan.security.clusterPasswordExists)
+        request.generatableNames.append(kClusterPasswordName);
+    return request;
 }
 
 void addRequestedPasswords(DeploymentInput &input, const PasswordRequest &request,
@@ -173,16 +179,26 @@ Result<Comparison> compareWithPlan(DeploymentInput input, const QList<Baseline> 
     const auto addNode = [&](int index, const ChangeSet &changes) {
         qCDebug(lcReview) << changes.nodeId << "has" << changes.files.size() << "files to change";
         comparison.passwords += changes.passwords;
+        comparison.needsFirstKeyPair |= changes.awaitsKeyPair;
         comparison.pending.insert(changes.nodeId, pendingChangesOf(input, baselines[index], changes,
                                                                    *state.find(changes.nodeId)));
         return Result<>();
     };
     return forEachNode(calculator, baselines, addNode, progress).transform([&] {
         // The plan does not show the passwords of a node's other folder.
-        comparison.isFirstAdminPassword =
-            std::ranges::all_of(state.nodes, &QString::isEmpty, &NodeInstallation::otherHome) &&
-            comesFromUser(comparison.passwords, kAdminPasswordName) &&
-            !calculator.hasClusterOwnAdminPassword();
+        const bool areAllFoldersKnown =
+            std::ranges::all_of(state.nodes, &QString::isEmpty, &NodeInstallation::otherHome);
+        comparison.isFirstAdminPassword = areAllFoldersKnown &&
+                                          comesFromUser(comparison.passwords, kAdminPasswordName) &&
+                                          !calculator.hasAnyMember(hasOwnAdminPassword);
+        comparison.isFirstClusterPassword =
+            areAllFoldersKnown && comesFromUser(comparison.passwords, kClusterPasswordName) &&
+            !calculator.hasAnyMember(hasClusterPassword);
+        comparison.needsFirstKeyPair &=
+            areAllFoldersKnown &&
+            std::ranges::none_of(state.nodes, [](const NodeInstallation &node) {
+                return node.history.isDeployed() && node.history.installed().hasKeystore();
+            });
         return comparison;
     });
 }

@@ -60,6 +60,9 @@ struct Comparison {
     Passwords passwords = {};                    ///< The passwords of all nodes.
     /// True if no node has an administrator's password of its own, so that a new one would work.
     bool isFirstAdminPassword = false;
+    bool isFirstClusterPassword = false; ///< True if no node is known to have a cluster password.
+    /// True if a node awaits the plan's key pair, and no deployment has given any node one.
+    bool needsFirstKeyPair = false;
 };
 
 /// The passwords that a comparison has found to be missing.
@@ -68,8 +71,9 @@ struct PasswordRequest {
     /// True if the database password is written, so that those of further database users can be
     /// entered too.
     bool offersFurtherUsers = false;
-    /// True if neither the plan nor a node shows that the cluster has an administrator's password.
-    bool mayGenerateAdminPassword = false;
+    /// Those of the administrator's password and the cluster password that may be generated,
+    /// because neither the plan nor a node shows that the cluster has them.
+    QStringList generatableNames = {};
 };
 
 /// Returns the passwords to ask for before the changes of `comparison` can be written.

@@ -140,7 +140,8 @@ void addRisksOfDeployment(Review &review, const PendingChanges &pending,
         review.risks.append(Risk::KeyChange);
     // A deployment has its own checks for the other risks, which know more than a record: the
     // host's time zone, the failover hosts of a database, and the URL of the working copy.
-    for (const auto risk : {kAdminPasswordRisk, kServicePasswordRisk, kPurgingRisk, kJarRisk}) {
+    for (const auto risk :
+         {kAdminPasswordRisk, kServicePasswordRisk, kClusterPasswordRisk, kPurgingRisk, kJarRisk}) {
         if (covered.contains(risk))
             review.settingRisks.append(risk);
     }

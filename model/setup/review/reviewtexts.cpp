@@ -65,6 +65,8 @@ QStringList questionsAboutSettings(const Review &review)
     ask(kPurgingRisk, Text::tr("Delete older events from now on?"));
     ask(kAdminPasswordRisk, Text::tr("Change the administrator's password?"));
     ask(kServicePasswordRisk, Text::tr("Change the password of a database or of Subversion?"));
+    ask(kClusterPasswordRisk,
+        Text::tr("Change the cluster password, which needs a stop of all nodes?"));
     ask(kJarRisk, Text::tr("Change the JDBC driver or the SVN client libraries?"));
     ask(kDataLeftBehindRisk, riskTexts(Risk::DataLeftBehind).question);
     ask(kRegistryLossRisk, riskTexts(Risk::RegistryLoss).question);
@@ -143,6 +145,9 @@ QStringList describePasswordsAtHand(const Passwords &passwords)
         if (name == kAdminPasswordName)
             lines.append(Text::tr("The nodes have another administrator's password than this "
                                   "computer, and keep theirs."));
+        else if (name == kClusterPasswordName)
+            lines.append(Text::tr(
+                "The nodes have another cluster password than this computer, and keep theirs."));
         else if (name == kSvnPasswordName)
             lines.append(Text::tr(
                 "The nodes have another Subversion password than this computer, and keep theirs."));

@@ -2,8 +2,8 @@
 
 #include "base/plan/clustername.h"
 #include "base/plan/databases.h"
+#include "base/plan/planvalues.h"
 #include "base/plan/sampleplan.h"
-#include "base/plan/timezones.h"
 #include "setup/rules/derivedvalues.h"
 
 #include <QRegularExpression>
@@ -16,22 +16,15 @@ namespace {
 ClusterPlan planWithDefaultsOf(const ClusterPlan &sample)
 {
     ClusterPlan plan;
+    useDefaultSettings(plan);
     plan.product = sample.product;
     plan.pattern = sample.pattern;
     plan.connection().user = u"wso2"_s;
-    plan.connection().urlOptions = sample.connection().urlOptions;
-    plan.connection().driverClass = sample.connection().driverClass;
     plan.databases = sample.databases;
     plan.databases.local = {.isEmbedded = true};
     plan.registry = sample.registry;
     plan.cluster.domain = clusteringDomainForName({});
-    plan.cluster.timeZone = kRecommendedTimeZone;
-    plan.security.hasCustomAdminPassword = true;
-    plan.cluster.failoverSeconds = sample.cluster.failoverSeconds;
-    plan.eventProcessor = sample.eventProcessor;
     plan.eventStore.kind = sample.eventStore.kind;
-    plan.eventStore.innoDb = true;
-    plan.spark.compressionCodec = kRecommendedSparkCodec;
     plan.eventStore.dfsDataDir = sample.eventStore.dfsDataDir;
     plan.deploymentSync.kind = sample.pattern == Pattern::MinimumHa ? DeploymentSyncKind::None
                                                                     : sample.deploymentSync.kind;

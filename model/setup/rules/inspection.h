@@ -18,8 +18,7 @@ struct PlanInspection {
 };
 
 /// Reads the product pack, the nodes' folders on this computer, the jars and the keystore, and runs
-/// all rules. The function blocks on file access, and runs keytool if `input` has the keystore's
-/// password.
+/// all rules. The function blocks on file access, and runs keytool for a PKCS #12 keystore.
 PlanInspection inspectPlan(const DeploymentInput &input);
 
 /// Fails with the first error of inspectPlan() that blocks `use`.

@@ -191,8 +191,13 @@ void checkDriverKnowsSslMode(const RuleInput &input, Issues &issues)
         if (!isMySql(*connection.type) || sslMode.isEmpty())
             continue;
         const QList<NodeDriver> drivers = driversOfNodes(input.plan, *connection.type, input.packs);
-        const auto oldDriver = std::ranges::find_if(drivers, [&input](const NodeDriver &driver) {
-            return input.jar(driver.path).ignoresSslMode();
+        // With the default parameters, a driver must either not encrypt, or know all of them.
+        const bool isOptional = leavesTlsToDriver(connection.urlOptions);
+        const auto oldDriver = std::ranges::find_if(drivers, [&](const NodeDriver &driver) {
+            const JarInfo jar = input.jar(driver.path);
+            return isOptional ? jar.isConnectorJ8OrLater() && !jar.ignoresSslMode() &&
+                                    jar.version < QVersionNumber(8, 0, 22)
+                              : jar.ignoresSslMode();
         });
         if (oldDriver == drivers.end() || sslMode.compare("DISABLED"_L1, Qt::CaseInsensitive) == 0)
             continue;
@@ -203,11 +208,16 @@ void checkDriverKnowsSslMode(const RuleInput &input, Issues &issues)
                     changed.urlOptions = withUrlOption(changed.urlOptions, kNoClientCertificate);
             }
         };
-        issues.add(connectionPlanKey(connection, "urlOptions"_L1),
-                   Text::tr("%1 ignores the URL parameter sslMode").arg(oldDriver->name()),
-                   Text::tr("The nodes would not encrypt or verify as the parameter demands."),
-                   {Text::tr("Use %1 with %2").arg(kConnectorJ8Jar.name, kNoClientCertificate),
-                    replaceDriver});
+        issues.add(
+            connectionPlanKey(connection, "urlOptions"_L1),
+            isOptional ? Text::tr("%1 cannot encrypt on the nodes").arg(oldDriver->name())
+                       : Text::tr("%1 ignores the URL parameter sslMode").arg(oldDriver->name()),
+            isOptional
+                ? Text::tr("It offers the node's key, which the server refuses. To keep this "
+                           "driver, remove sslMode from the URL parameters.")
+                : Text::tr("The nodes would not encrypt or verify as the parameter demands."),
+            {Text::tr("Use %1 with %2").arg(kConnectorJ8Jar.name, kNoClientCertificate),
+             replaceDriver});
     }
 }
 

@@ -97,10 +97,11 @@ KeystoreProblems findSkippedKeystoreChecks(const RuleInput & /*input*/,
     return {{inspectedKeystore.certificate
                  ? Text::tr("The password of the key is not tested")
                  : Text::tr("The contents of the keystore are not checked"),
-             Text::tr("This needs the keystore password and Java's keytool."),
-             keytool ? Text::tr("Enter the keystore password, which is called %1 in a secrets file")
-                           .arg(kKeystorePasswordName)
-                     : keytool.error().message}};
+             Text::tr("This needs the keystore password."),
+             keytool || !inspectedKeystore.isPkcs12
+                 ? Text::tr("Enter the keystore password, which is called %1 in a secrets file")
+                       .arg(kKeystorePasswordName)
+                 : keytool.error().message}};
 }
 
 template <KeystoreProblemFinder findProblems>
@@ -113,13 +114,6 @@ void checkKeystoreOfPlan(const RuleInput &input, Issues &issues)
     for (const KeystoreProblem &problem : findProblems(input, *input.packs.keystore))
         issues.add(kKeystoreSettingKey, problem.message,
                    (file + u' ' + problem.consequence).trimmed(), manualFix(problem.fix));
-}
-
-void checkKeyPairNotYetCreated(const RuleInput &input, Issues &issues)
-{
-    if (input.plan.security.keystore == kNewKeystorePathPlaceholder)
-        issues.add(kKeystoreSettingKey, Text::tr("The cluster's key pair is not created yet"), {},
-                   manualFix(keyPairCreationAdvice()));
 }
 
 /// Runs `findProblems` on each node's installation folder, and adds one issue per keystore problem,
@@ -297,8 +291,6 @@ void checkKeysOfAnalyzers(const RuleInput &input, Issues &issues)
 }
 
 constexpr Rule kKeystoreRules[] = {
-    {"keystore.pending", Severity::Error, checkKeyPairNotYetCreated, "vault, keystore",
-     kBlocksWriting, IssueFlag::PendingKeystore},
     {"keystore.unusable", Severity::Error, checkKeystoreOfPlan<findKeystoreStartupProblems>,
      "vault, own keystore", kBlocksWriting},
     {"keystore.missing", Severity::Warning, checkKeystoreOfPlan<findMissingKeystore>,

@@ -2,6 +2,7 @@
 #include "base/support/text.h"
 #include "setup/rules/rules.h"
 #include "setup/rules/ruletools.h"
+#include "setup/rules/safevalues.h"
 
 #include <algorithm>
 
@@ -106,7 +107,26 @@ void checkStorePools(const RuleInput &input, Issues &issues)
             .arg(poolSettingsAsXml(missing)));
 }
 
+/// Waits until the nodes' files are known, because their driver and their key are part of the list.
+void checkSafeValues(const RuleInput &input, Issues &issues)
+{
+    if (!(input.packs.source && input.packs.source->isUsable()) &&
+        std::ranges::none_of(input.packs.homes, &PackInspectionResult::isUsable))
+        return;
+    const QStringList faults = findMissingSafeValues(input.plan, input.packs).faults;
+    if (faults.isEmpty())
+        return;
+    issues.add(kSafeValuesKey, Text::tr("The cluster lacks safe values that a new one has"),
+               faults.join(u' ') + u' ' +
+                   Text::tr("One full stop takes all of them. To enter them in the plan file, run "
+                            "`das-setup check --make-safe`."),
+               {Text::tr("Take all safe values"), [files = input.packs](ClusterPlan &plan) {
+                    plan = findMissingSafeValues(plan, files).safePlan;
+                }});
+}
+
 constexpr Rule kInsecureDefaultsRules[] = {
+    {"security.safe-values", Severity::Warning, checkSafeValues, "ports, closed servers"},
     {"security.admin-password", Severity::Warning, checkPlanKeepsDefaultAdminPassword,
      "registry, administrator"},
     {"pack.pools", Severity::Warning, checkStorePools, "databases, pools", kBlocksNothing,

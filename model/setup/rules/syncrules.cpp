@@ -45,8 +45,8 @@ void checkMissingSvnUrlScheme(const RuleInput &input, Issues &issues)
         return;
     issues.add(u"deploymentSync/url"_s, Text::tr("The repository URL has no scheme"),
                Text::tr("It must start with http://, https:// or svn://."),
-               {Text::tr("Add http://"),
-                [url](ClusterPlan &plan) { plan.deploymentSync.url = u"http://"_s + url; }});
+               {Text::tr("Add https://"),
+                [url](ClusterPlan &plan) { plan.deploymentSync.url = u"https://"_s + url; }});
 }
 
 /// Reports an svn+ssh URL, because WSO2's deployment synchronizer does not support that scheme
@@ -193,6 +193,18 @@ void checkIncompleteSvnJars(const RuleInput &input, Issues &issues)
                    missing.join(u", "_s), missingSvnClientFix(input));
 }
 
+void checkPlainHttpIsAllowed(const RuleInput &input, Issues &issues)
+{
+    const DeploymentSyncPlan &sync = input.plan.deploymentSync;
+    if (usesPlainHttp(sync) && !sync.allowsPlainHttp)
+        issues.add(u"deploymentSync/url"_s,
+                   Text::tr("The Subversion password would be sent without encryption"),
+                   Text::tr("Use an https URL, or agree to plain HTTP. In the plan file, that is "
+                            "deploymentSync/allowPlainHttp."),
+                   {Text::tr("Send it over plain HTTP"),
+                    [](ClusterPlan &plan) { plan.deploymentSync.allowsPlainHttp = true; }});
+}
+
 constexpr Rule kSyncRules[] = {
     {"sync.none", Severity::Hint, checkSynchronizationDisabled, "subversion, synchronizer"},
     {"sync.url.missing", Severity::Error, checkMissingSvnUrl, "subversion, repository", kBlocksAll},
@@ -206,6 +218,8 @@ constexpr Rule kSyncRules[] = {
      kBlocksAll},
     {"sync.url.credentials", Severity::Error, checkCredentialsInSvnUrl, "subversion, repository",
      kBlocksAll},
+    {"sync.url.plain-http", Severity::Error, checkPlainHttpIsAllowed, "subversion, repository",
+     kBlocksWriting},
     {"sync.user.missing", Severity::Warning, checkMissingSvnUser, "subversion, repository"},
     {"sync.commit-node.missing", Severity::Error, checkMissingSvnCommitter,
      "subversion, synchronizer", kBlocksAll},

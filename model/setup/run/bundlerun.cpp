@@ -37,6 +37,15 @@ Result<> reviewBundleChanges(BundleRun &run)
         });
 }
 
+Result<> createKeyPairForBundles(BundleRun &run)
+{
+    if (!run.result.review.needsFirstKeyPair || !run.callbacks.createKeyPair)
+        return {}; // writeBundles() names a missing key pair.
+    return run.callbacks.createKeyPair(run.result.input).and_then([&run] {
+        return reviewBundleChanges(run);
+    });
+}
+
 Result<> confirmBundleRisks(BundleRun &run)
 {
     const Review &review = run.result.review.review;
@@ -108,7 +117,8 @@ Result<BundleResult> createBundles(const DeploymentInput &input, const BundleReq
     if (!request.confirmedReview)
         phases = {{.title = kComparing, .perform = reviewBundleChanges},
                   {.title = kReviewing, .perform = confirmBundleRisks},
-                  {.title = kReviewing, .perform = askForBundlePasswords}};
+                  {.title = kReviewing, .perform = askForBundlePasswords},
+                  {.title = kReviewing, .perform = createKeyPairForBundles}};
     phases += {{.title = kReviewing, .perform = confirmFailedTestsOfBundles},
                {.title = kConfiguring, .perform = writeBundleFiles}};
     const Result<> finished = runPhases(run, phases);

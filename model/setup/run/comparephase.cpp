@@ -69,6 +69,8 @@ Result<> finishComparison(DeploymentRun &run)
             reason = describeMissedKey(run, node);
         if (!reason.isEmpty() && !run.input.isPreview)
             return fail(reason);
+        if (pending.changes.awaitsKeyPair && !run.input.isPreview)
+            return fail(missingKeyPairMessage());
         // Separate runs for single nodes have different IDs, which alone is no difference.
         if (run.request.kind == DeploymentKind::Compare && pending.missed &&
             !pending.missed->isUndo && reason.isEmpty() && !doPasswordsDiffer &&
@@ -102,10 +104,10 @@ Result<> checkNoConfigurationIsLost(DeploymentRun &run)
     return {};
 }
 
-/// Asks for the passwords that the preview in `run.comparison` lacks, which turns it into changes
-/// that can be installed. That of the administrator comes last, because the others are needed to
-/// see whether a generated one would have an effect. Fails if one without an effect was generated
-/// earlier, as the window does for a new plan.
+/// Asks for the passwords and the key pair that the preview in `run.comparison` lacks, which turns
+/// it into changes that can be installed. That of the administrator comes last, because the others
+/// are needed to see whether a generated one would have an effect. Fails if one without an effect
+/// was generated earlier, as the window does for a new plan.
 Result<> addMissingPasswords(DeploymentRun &run)
 {
     const Secrets secretsAtHand = run.input.secrets;
@@ -123,8 +125,11 @@ Result<> addMissingPasswords(DeploymentRun &run)
     if (result && lacksAdminPassword)
         result = requestPasswords(
             run, {.names = {kAdminPasswordName},
-                  .mayGenerateAdminPassword = request.mayGenerateAdminPassword && !hasNoEffect});
-    if (!result || run.input.secrets == secretsAtHand)
+                  .generatableNames = hasNoEffect ? QStringList() : request.generatableNames});
+    const bool createsKeyPair = run.comparison.needsFirstKeyPair && run.callbacks.createKeyPair;
+    if (result && createsKeyPair)
+        result = run.callbacks.createKeyPair(run.input);
+    if (!result || (run.input.secrets == secretsAtHand && !createsKeyPair))
         return result;
     return compareNodes(run, run.nodeIds(), run.comparison);
 }

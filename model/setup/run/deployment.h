@@ -46,6 +46,9 @@ struct RunCallbacks {
     /// unless it has all required ones. If the callback is empty, such a run fails.
     std::function<Result<Secrets>(const PasswordRequest &request)> requestPasswords = {};
 
+    /// Creates the key pair that the plan still lacks, and enters its keystore and its password in
+    /// `input`. If the callback is empty, a run that needs the key pair fails.
+    std::function<Result<>(DeploymentInput &input)> createKeyPair = {};
     /// Asks the user whether to take over the locks of another, unfinished deployment. `holder`
     /// describes who started it. If the callback is empty, the answer is no.
     std::function<bool(const QString &holder)> confirmTakeOver = {};

@@ -23,7 +23,7 @@ QStringList pathsChangedByDeployment(const ProductProfile &profile, const Cluste
     QStringList paths;
     for (const FileEditRules &file : profile.files)
         paths.append(file.path);
-    if (hasKeystoreFile(plan))
+    if (!plan.security.keystore.isEmpty())
         paths += deployedKeystorePaths(profile);
     for (const QString &jar : jarPathsInPlan(plan)) {
         if (jar.isEmpty())
@@ -97,24 +97,6 @@ QString nodeListShellVariable(const ClusterPlan &plan)
 }
 
 } // namespace
-
-QString shellAssignment(QLatin1StringView variable, const QString &value)
-{
-    return variable + u'=' + shellQuoted(value) + u'\n';
-}
-
-QString shellFlagAssignment(QLatin1StringView variable, bool isSet)
-{
-    return shellAssignment(variable, isSet ? u"1"_s : u"0"_s);
-}
-
-QString serverPathVariables(const ProductProfile &profile)
-{
-    return shellAssignment("analytics_folder"_L1, profile.analyticsFolder()) +
-           shellAssignment("launcher"_L1, profile.launcher) +
-           shellAssignment("configuration"_L1, profile.configuration) +
-           shellAssignment("log"_L1, logFile(profile));
-}
 
 QString folderSettings(const ProductProfile &profile, const ClusterPlan &plan, const NodePlan &node)
 {

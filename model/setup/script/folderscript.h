@@ -5,13 +5,9 @@
 /// node and the files of resources/node/run/. Other scripts are made of the same parts.
 
 #include "setup/output/nodeneeds.h"
+#include "setup/output/nodescript.h"
 
 namespace das {
-
-/// The first lines of the generated scripts. They turn off ShellCheck's warnings about dollar signs
-/// in single quotes and about variables that a subshell changes, which are intended.
-inline const QString kScriptHeader =
-    u"#!/bin/sh\n# shellcheck disable=SC2016,SC2030,SC2031\nset -u\nLC_ALL=C\nexport LC_ALL\n"_s;
 
 /// The files that define the commands for a folder, for shellFiles(). None of them runs a command.
 /// A script that has them must also contain the functions of sharedServerCode().
@@ -20,10 +16,6 @@ inline const QStringList kRunFiles =
     "run/records.sh run/identity.sh run/deployment.sh run/pack.sh run/subversion.sh run/install.sh "
     "run/undo.sh run/databases.sh run/otherhome.sh run/inspect.sh"_s.split(u' ');
 
-QString shellAssignment(QLatin1StringView variable, const QString &value);
-QString shellFlagAssignment(QLatin1StringView variable, bool isSet);
-/// Returns the settings that locate the server, its configuration and its log in a folder.
-QString serverPathVariables(const ProductProfile &profile);
 /// Returns the beginning of a script, with the settings that kRunFiles need.
 QString folderSettings(const ProductProfile &profile, const ClusterPlan &plan,
                        const NodePlan &node);

@@ -14,6 +14,7 @@ const QMap<SuggestedFix, QString> kSuggestedFixNames{
     {SuggestedFix::PrepareThreshold, u"prepare-threshold"_s},
     {SuggestedFix::Encrypt, u"encrypt"_s},
     {SuggestedFix::EncryptWithNewDriver, u"encrypt-with-new-driver"_s},
+    {SuggestedFix::UseOlderDriver, u"older-driver"_s},
     {SuggestedFix::CreateTables, u"create-tables"_s},
     {SuggestedFix::CreateDatabases, u"create-databases"_s},
     {SuggestedFix::RunSql, u"run-sql"_s}};

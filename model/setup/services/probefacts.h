@@ -21,6 +21,7 @@ enum class SuggestedFix : quint8 {
     /// Sets the URL parameters with which the nodes can encrypt their connections to MySQL.
     Encrypt,
     EncryptWithNewDriver, ///< Does the same, and replaces a driver that is too old for that.
+    UseOlderDriver,       ///< Returns to Connector/J 5.1, without encryption.
     CreateTables,         ///< Creates the product's missing tables.
     CreateDatabases,      ///< Creates the missing databases, for which the user has the privileges.
     RunSql, ///< An administrator must create the missing databases with SQL statements.

@@ -753,9 +753,9 @@ review_change() {
 # Tells the user about one change, for each_change. It succeeds even if nobody reads the output.
 print_change() {
     case $wanted:$path in
-    *:das-setup/*.service)
+    *:das-setup/*.service | *:das-setup/*.ports.sh)
         if [ -n "$unit" ]; then
-            say "Root must update the service $unit from $home/$path."
+            say "Root must update ${path##*/} of the service $unit. START-HERE.txt has the commands."
         fi
         ;;
     *:das-setup/* | *:START-HERE.txt | *:UPDATE.txt) ;;

@@ -395,6 +395,10 @@ start_server() {
 # Runs the launcher with the options and the address for Spark that the line "start" of the record has.
 launch_server() (
     rm -f "$server_home/wso2carbon.pid" # The launcher does nothing while any process has the number in this file.
+    get "$record" umask
+    if [ -n "$value" ]; then
+        umask "$value"
+    fi
     get "$record" start
     set -f --
     for word in $value; do
@@ -573,6 +577,49 @@ check_server() {
         return 1
         ;;
     esac
+}
+
+# Prints the result of each check, and fails if the publishers cannot reach this receiver.
+check_event_ports() {
+    get "$record" port-guard
+    if [ -n "$value" ]; then
+        check_port_guard
+    fi
+    get "$record" event-port
+    event_port=$value
+    if [ -z "$event_port" ] || [ -z "$(print_listening_users "$event_port")" ]; then
+        return 0
+    fi
+    get "$record" own-address
+    if ! command -v bash >/dev/null && ! command -v nc >/dev/null; then
+        result unknown event-port "Neither bash nor nc is installed, so a rule that blocks events would not be noticed."
+    elif connect "$value" "$event_port" || connect 127.0.0.1 "$event_port"; then
+        result ok event-port "The event port $event_port is open."
+    else
+        result FAILED event-port "A firewall rule blocks the event port $event_port, so no events arrive. Unless the" \
+            "server has just started, root must follow OPEN THE EVENT PORTS in UPDATE.txt."
+        return 1
+    fi
+}
+
+# The unit starts the server even if its guard cannot work.
+check_port_guard() {
+    find_unit ''
+    if [ -z "$unit" ]; then
+        return 0
+    fi
+    guard=$(print_paths_in_unit "$unit" | grep -e '[.]ports[.]sh$' | tail -n 1)
+    systemd_version=$(systemctl --version | sed -n '1s/^[^0-9]*\([0-9]*\).*/\1/p')
+    if [ ! -f "$guard" ]; then
+        reason="its guard is not installed. Root must follow TO START AT BOOT in START-HERE.txt"
+    elif [ "${systemd_version:-0}" -lt 231 ]; then
+        reason="its guard needs systemd 231 or later"
+    elif ! (PATH=$PATH:/usr/sbin:/sbin && { command -v nft || command -v iptables; }) >/dev/null; then
+        reason="its guard needs nft or iptables. Root must install one"
+    else
+        return 0
+    fi
+    result warning port-guard "Events are lost whenever $unit starts the server, because $reason."
 }
 
 run_server_checks() {

@@ -233,6 +233,13 @@ restrict() { # FILE...
 protect_passwords() {
     with_lines "$(sed -n 's/^file .00 [^ ]* [^ ]* [^ -]* //p' "$record")" restrict 2>/dev/null
     chmod 700 das-setup
+    get "$record" umask
+    if [ -n "$value" ]; then # The umask does not cover what these folders have already.
+        for folder in database data logs; do
+            chmod o= "${server_folder}repository/$folder" 2>/dev/null
+        done
+    fi
+    return 0
 }
 
 # ---- Step 2: commit --------------------------------------------------------------------------------------------------

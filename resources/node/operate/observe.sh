@@ -127,9 +127,10 @@ print_keystore() {
         $1 == "KeyStore" { is_inside = 1 }
         is_inside && $1 == "Password" { print substr($0, length("Password>") + 1); exit }
         $1 == "/KeyStore" { exit }')"
+    report cluster_password "$(head -c 4096 "$home/$configuration/cluster-password.properties" 2>/dev/null | od -A n -v -t x1 | tr -d ' \n')"
 }
 
-# Implements the command "keystore", which prints the server's keystore with its private key, and its password.
+# Implements the command "keystore", which prints the server's keystore with its private key, its password, and the cluster password.
 run_keystore() {
     find_home
     call_as_owner print_keystore

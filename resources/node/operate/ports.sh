@@ -1,4 +1,4 @@
-# The commands "close" and "open", with which a run keeps the publishers away from a receiver. events.sh has the firewall rule.
+# The commands "close" and "open", with which a run keeps the publishers away from a receiver. guard/events.sh has the firewall rule.
 
 run_close() {
     require_firewall

@@ -45,7 +45,17 @@ read_start_command() { # COMMAND
     done
 }
 
+# Sets `server_umask` to that of the installed bundle, or clears it.
+read_server_umask() {
+    ask_owner print_record_value umask ''
+    case $owner_output in
+    [0-7][0-7][0-7]) server_umask=$owner_output ;;
+    *) server_umask= ;;
+    esac
+}
+
 read_current_start_command() {
+    read_server_umask
     ask_owner print_record_value start "$start_command"
     read_start_command "$owner_output"
 }
@@ -67,7 +77,7 @@ After=network-online.target remote-fs.target time-sync.target
 AssertPathExists=!$(unit_text "$home")/das-setup-work/ready
 
 [Service]
-User=$account
+User=$account${server_umask:+${newline}UMask=$server_umask}
 Environment=$(unit_word "JAVA_HOME=$java_home")${spark_setting:+ $(unit_word "$spark_setting")}
 $(print_guard_setting "$home" && { ! wants_port_guard || print_port_guard_settings "$1" "$home"; })
 $(print_start_setting "$home")$launcher_options

@@ -88,7 +88,8 @@ start_server() {
     else
         mark_log_end
         as_owner rm -f -- "$server_home/wso2carbon.pid" # The launcher starts nothing while any process has the number in this file.
-        launch "$current_command" || { stop_units; return 1; }
+        read_server_umask
+        launch "${server_umask:+umask $server_umask && }$current_command" || { stop_units; return 1; }
         report changed yes
     fi
     watch_start && return

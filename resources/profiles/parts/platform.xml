@@ -12,6 +12,8 @@
     <use part="other-databases"/>
     <use part="event-processor"/>
     <use part="spark"/>
+    <use part="closed-servers"/>
+    <use part="cluster-password"/>
     <use part="heap-size"/>
     <use part="time-zone"/>
     <use part="jars"/>

@@ -7,6 +7,11 @@
 namespace das::tst_importedvault {
 
 /// Tests that a Secure Vault stays intact after an import of its nodes.
+/// The commands of the guide, for both nodes.
+const QString kDeletePlainCopies =
+    u"rm -r node?/das-setup-backup node?/das-setup/originals node?/das-setup/SHA256SUMS && "
+    "sed -i '/^file /d' node?/das-setup/node.txt"_s;
+
 class TestImportedVault : public QObject, private test::SecureVaultFixture {
     Q_OBJECT
 
@@ -45,7 +50,7 @@ private slots:
         QFETCH(const bool, usesBundle);
         m_pair->plan.eventStore.eventRetentionDays = 30;
         DAS_RUN_STEP(deployAndEncrypt());
-        QCOMPARE(runShell(u"rm -r node?/das-setup-backup node?/das-setup/originals"_s), 0);
+        QCOMPARE(runShell(kDeletePlainCopies), 0);
         m_pair->plan.cluster.usesSecureVault = true;
         if (usesBundle) {
             for (const NodePlan &node : std::as_const(m_pair->plan.nodes))
@@ -62,7 +67,11 @@ private slots:
                 0);
         QVERIFY(
             m_pair->file(u"analytics/analytics-config.xml"_s).contains("<purging-enable>false<"));
-        QCOMPARE(runShell(u"grep -r mysql-Passw0rd node1/das-setup*"_s), 1);
+        // The vault has only the passwords of master-datasources.xml.
+        QCOMPARE(
+            runShell(
+                u"grep -r --exclude=metrics-datasources.xml --exclude=analytics-datasources.xml mysql-Passw0rd node1/das-setup*"_s),
+            1);
         DAS_RUN_STEP(verifyVaultIsIntact());
     }
 
@@ -73,7 +82,7 @@ private slots:
         const test::CliRun import = m_pair->import();
         QVERIFY((import.out + import.err).contains(kBackupAdvice));
         QVERIFY(m_pair->plan.cluster.usesSecureVault);
-        QCOMPARE(runShell(u"rm -r node?/das-setup-backup node?/das-setup/originals"_s), 0);
+        QCOMPARE(runShell(kDeletePlainCopies), 0);
         m_pair->plan.connection().urlOptions = u"useSSL=true"_s;
         DAS_RUN_STEP(succeed(u"deploy --local"_s));
         QVERIFY(!run(u"diff"_s).err.contains(kBackupAdvice));

@@ -538,7 +538,7 @@ private slots:
         const CliRun run = runCliCommand({u"check"_s, planFile()});
         QCOMPARE(run.exitCode, int(ExitDone));
         QVERIFY2(run.out.contains("Only the plan's own values were checked"), run.out.constData());
-        for (const char *id : {"driver", "svn-client", "client-jars", "ownAdminLogin", "keystore"})
+        for (const char *id : {"driver", "svn-client", "client-jars", "ownAdminLogin", "keystore."})
             QVERIFY2(!run.out.contains(id), run.out.constData());
     }
 };

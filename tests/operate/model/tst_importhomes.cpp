@@ -253,7 +253,7 @@ private slots:
         addRow("other repository", kAnalyzer2Index, kCarbonXml, u"das300rc_repo"_s, u"other_repo"_s,
                u"import.sync.url"_s);
         addRow("password in the repository's URL", kAnalyzer2Index, kCarbonXml,
-               u"http://svn\\.example"_s, u"http://das:hunter2@svn.example"_s,
+               u"https://svn\\.example"_s, u"https://das:hunter2@svn.example"_s,
                u"import.sync.url"_s);
         addRow("other Subversion user", kAnalyzer2Index, kCarbonXml, u"<SvnUser>das<"_s,
                u"<SvnUser>jo<"_s, u"import.sync.user"_s);

@@ -191,6 +191,7 @@ QStringList comparedPlanValues(ClusterPlan plan)
     // An import cannot recover the product pack's path or the plan's /etc/hosts entries.
     plan.source.clear();
     plan.hosts.clear();
+    plan.cluster.closesEventPorts = true; // Only the unit has it.
     for (NodePlan &node : plan.nodes) {
         node.importedFrom.clear();
         node.importedSettings.clear();
@@ -280,6 +281,7 @@ QStringList importableValues(ClusterPlan plan)
     appendDatabaseValues(plan, values);
     plan.source.clear();
     plan.hosts.clear();
+    plan.cluster.closesEventPorts = true; // Only the unit has it.
     plan.connections = {DatabaseConnection()};
     plan.databases = Databases();
     for (NodePlan &node : plan.nodes) {

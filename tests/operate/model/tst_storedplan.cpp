@@ -86,8 +86,8 @@ private slots:
 
     void stored_plan_has_no_unknown_key_and_no_local_path()
     {
-        const QJsonObject unknown{{u"private"_s, true}};
-        const QString path = u"/private/file"_s;
+        const QJsonObject unknown{{u"personal"_s, true}};
+        const QString path = u"/personal/file"_s;
         ClusterPlan plan = planWithNodes({u"n1"_s});
         plan.unknownKeys = plan.connection().unknownKeys = plan.databases.unknownKeys =
             plan.databases.users.unknownKeys = plan.ssh.unknownKeys = plan.nodes[0].unknownKeys =
@@ -95,7 +95,7 @@ private slots:
         plan.source = plan.connection().driverJar = plan.security.keystore = plan.ssh.keyFile =
             plan.nodes[0].importedFrom = plan.nodes[0].localFolder = path;
         plan.deploymentSync.clientJars = QStringList{path};
-        QVERIFY(!planToJson(planToStore(plan)).contains("private"));
+        QVERIFY(!planToJson(planToStore(plan)).contains("personal"));
         QCOMPARE(readStoredPlan(planToJson(plan)), planToStore(plan));
         QVERIFY(!readStoredPlan("{ not a plan"));
     }
@@ -128,8 +128,9 @@ private slots:
                 keys.append(value.key);
         }
         QCOMPARE(keys.join(u' '),
-                 u"source connections/main/driverJar deploymentSync/clientJars "
-                 "security/adminLoginExists ssh/user ssh/port "
+                 u"source connections/main/driverJar deploymentSync/allowPlainHttp "
+                 "deploymentSync/clientJars security/adminLoginExists "
+                 "security/clusterLoginExists ssh/user ssh/port "
                  "ssh/keyFile ssh/jumpHost ssh/owner ssh/timeoutSeconds nodes/0/localFolder "
                  "nodes/0/importedFrom nodes/0/imported"_s);
     }

@@ -111,7 +111,7 @@ void TestPasswordLeaks::initTestCase()
     QVERIFY_OK(writeFile(planFile(), planToJson(m_plan), kPublicFileMode));
     storeInKeyring(u"mysql://root@192.0.2.53:3306"_s,
                    PasswordLeakChecker::kOldPasswords.mysqlPassword());
-    storeInKeyring(u"svn das http://svn.example.com/svn/das300rc_repo"_s,
+    storeInKeyring(u"svn das https://svn.example.com/svn/das300rc_repo"_s,
                    PasswordLeakChecker::kOldPasswords.svnPassword());
 
     ClusterPlan planWithLocalServers = m_plan;
@@ -408,7 +408,7 @@ void TestPasswordLeaks::keystore_password_is_in_no_output_and_no_process_list()
         QByteArray commandLines;
         for (const QByteArray &execCall : keysRun.execCalls)
             commandLines += execCall.left(execCall.indexOf("\"], [")); // Omit the environment.
-        QVERIFY(commandLines.contains("-storepass"));
+        QVERIFY(commandLines.contains("keys"));
         QVERIFY2(!commandLines.contains(password), commandLines.constData());
     }
 }

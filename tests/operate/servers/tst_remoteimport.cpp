@@ -3,6 +3,7 @@
 #include "cli/frame/cli.h"
 #include "frame/session/deploymentstate.h"
 #include "frame/session/startplan.h"
+#include "setup/rules/initialplan.h"
 #include "support/clirun.h"
 #include "support/networksandbox.h"
 #include "support/resultmacros.h"
@@ -166,7 +167,7 @@ private slots:
 
     void window_imports_remotely_and_lists_the_edits_since()
     {
-        test::WizardDriver driver(createStartPlan(Pattern::FullyDistributed, kDefaultProductId));
+        test::WizardDriver driver(createInitialPlan(Pattern::FullyDistributed, kDefaultProductId));
         driver.click(u"allClustersButton"_s);
         driver.click(u"readClusterButton"_s);
         driver.find<QLineEdit>(u"readAddressEdit"_s)->setText(firstNodeAddress());

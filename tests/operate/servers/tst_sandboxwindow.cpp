@@ -4,6 +4,7 @@
 #include "frame/session/sandboxrun.h"
 #include "frame/session/startplan.h"
 #include "frame/steps/stepstatus.h"
+#include "setup/rules/initialplan.h"
 #include "setup/services/hosts/localports.h"
 #include "setup/services/probecatalog.h"
 #include "support/resultmacros.h"
@@ -28,7 +29,7 @@ constexpr int kSandboxTimeoutMs = 4 * test::kBackgroundWorkTimeoutMs;
 /// Simulates a first-time user who has just opened the wizard, and counts the user's clicks.
 class FirstTimeUser : public test::SimulatedUser {
 public:
-    FirstTimeUser() : SimulatedUser(createStartPlan(Pattern::FullyDistributed, kDefaultProductId))
+    FirstTimeUser() : SimulatedUser(createInitialPlan(Pattern::FullyDistributed, kDefaultProductId))
     {
         connectionTests().setTaskFactory([](const ProbeInput &input) { return probeTasks(input); });
         driver().wizard().resize(1024, 700);

@@ -50,7 +50,7 @@ const QByteArray kEtcHostsContent = "127.0.0.1 localhost\n"
                                     "192.0.2.168 hbase2.example.com\n"
                                     "192.0.2.172 hbase3.example.com\n";
 /// The ports of Subversion, ZooKeeper, HDFS and HBase, in that order.
-constexpr std::array<quint16, 4> kServicePorts{80, 2181, 9000, 16000};
+constexpr std::array<quint16, 4> kServicePorts{443, 2181, 9000, 16000};
 
 } // namespace
 

@@ -12,6 +12,7 @@
 #include "setup/changes/passwordchange.h"
 #include "setup/databases/databaseedits.h"
 #include "setup/output/samplepackzip.h"
+#include "setup/rules/initialplan.h"
 #include "support/pagewalker.h"
 #include "support/resultmacros.h"
 #include "support/simulateduser.h"
@@ -340,7 +341,7 @@ private slots:
 
     void half_typed_range_leaves_no_trace_and_the_first_click_continues()
     {
-        const ClusterPlan plan = createStartPlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
+        const ClusterPlan plan = createInitialPlan(Pattern::MinimumHa, u"wso2das-3.1.0"_s);
         test::SimulatedUser user(plan);
         user.driver().wizard().goToStep(u"nodes"_s);
         user.type(u"192."_s);

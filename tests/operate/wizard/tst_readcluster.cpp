@@ -2,6 +2,7 @@
 #include "frame/page/planpage.h"
 #include "frame/session/startplan.h"
 #include "frame/widgets/checklist.h"
+#include "setup/rules/initialplan.h"
 #include "support/clirun.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
@@ -265,7 +266,7 @@ private slots:
 private:
     static ClusterPlan newInitialPlan()
     {
-        return createStartPlan(Pattern::FullyDistributed, kDefaultProductId);
+        return createInitialPlan(Pattern::FullyDistributed, kDefaultProductId);
     }
 
     static void importFolders(WizardDriver &driver, const QStringList &homes)

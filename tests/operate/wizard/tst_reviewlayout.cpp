@@ -1,6 +1,7 @@
 #include "base/pack/keystoreinspection.h"
 #include "frame/look/desktoplook.h"
 #include "frame/page/planpage.h"
+#include "frame/session/clusterkeys.h"
 #include "frame/session/connectiontests.h"
 #include "frame/widgets/checklist.h"
 #include "frame/widgets/pagebody.h"
@@ -80,9 +81,14 @@ struct ReviewOfSample {
     {
         PlanSession &session = driver.session();
         driver.usePackThatNeedsNoJars();
-        session.update(
-            {}, [](ClusterPlan &plan) { plan.security.keystore = kNewKeystorePathPlaceholder; });
-        QTRY_VERIFY_WITH_TIMEOUT(session.packs().keystore && session.packs().keystore->certificate,
+        QTRY_VERIFY_WITH_TIMEOUT(hasKeystoreFile(session.plan()), test::kBackgroundWorkTimeoutMs);
+        session.clusterKeys().createOrRenewKeystore(CertificateRenewal::Renew);
+        const auto hasWarning = [&session] {
+            return std::ranges::contains(session.issues().ofRules(), Severity::Warning,
+                                         &Issue::severity);
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(!session.clusterKeys().isBusy() && session.packs().keystore &&
+                                     session.packs().keystore->certificate && !hasWarning(),
                                  test::kBackgroundWorkTimeoutMs);
     }
 

@@ -1,5 +1,6 @@
 #include "base/plan/planjson.h"
 #include "base/plan/sampleplan.h"
+#include "base/plan/secretsfile.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
 #include "cli/frame/cli.h"
@@ -87,14 +88,20 @@ private slots:
     {
         const CliRun run = runCliCommand({u"bundle"_s, writeSample(), u"--out"_s, path(u"out"_s)});
         QVERIFY2(run.exitCode == ExitDone, run.err.constData());
-        const QStringList expectedFiles{
-            u"analyzer1.zip"_s,        u"analyzer2.zip"_s,
-            u"cluster/clients.md"_s,   u"cluster/create-databases.sql"_s,
-            u"cluster/databases.sh"_s, u"cluster/ports.csv"_s,
-            u"cluster/runbook.html"_s, u"cluster/topology.svg"_s,
-            u"dashboard.zip"_s,        u"indexer1.zip"_s,
-            u"indexer2.zip"_s,         u"receiver1.zip"_s,
-            u"receiver2.zip"_s};
+        const QStringList expectedFiles{u"analyzer1.zip"_s,
+                                        u"analyzer2.zip"_s,
+                                        u"cluster/certificate.pem"_s,
+                                        u"cluster/clients.md"_s,
+                                        u"cluster/create-databases.sql"_s,
+                                        u"cluster/databases.sh"_s,
+                                        u"cluster/ports.csv"_s,
+                                        u"cluster/runbook.html"_s,
+                                        u"cluster/topology.svg"_s,
+                                        u"dashboard.zip"_s,
+                                        u"indexer1.zip"_s,
+                                        u"indexer2.zip"_s,
+                                        u"receiver1.zip"_s,
+                                        u"receiver2.zip"_s};
         QCOMPARE(snapshotTree(path(u"out"_s)).keys(),
                  QStringList{u".das-setup-files"_s} + expectedFiles);
         QCOMPARE(run.out.count('\n'), expectedFiles.size());
@@ -108,7 +115,7 @@ private slots:
         const QMap<QString, QByteArray> filesBefore = snapshotTree(path(u"out"_s));
         ClusterPlan otherPlan = *planFromJson(*readFile(firstPlanFile), firstPlanFile);
         otherPlan.cluster.domain = u"second"_s;
-        otherPlan.security.adminPasswordExists = false;
+        otherPlan.security = {};
         const QString secondPlanFile = savePlan(otherPlan);
         QVERIFY(secondPlanFile != firstPlanFile);
         const CliRun run = runCliCommand({u"bundle"_s, secondPlanFile, u"--out"_s, path(u"out"_s)});
@@ -117,9 +124,10 @@ private slots:
                  run.err.constData());
         QCOMPARE(snapshotTree(path(u"out"_s)), filesBefore);
 
-        // The plan now records that its password exists, so a copy of it needs that password.
-        qputenv("DAS_SETUP_ADMIN_PASSWORD", "admin-secret");
-        const auto unsetPassword = qScopeGuard([] { qunsetenv("DAS_SETUP_ADMIN_PASSWORD"); });
+        // The plan now records that its passwords exist, so a copy of it needs them.
+        for (const QString &name : {u"copy.dasplan"_s, u"moved.dasplan"_s})
+            QVERIFY(QFile::copy(secretsFilePathForPlan(firstPlanFile),
+                                secretsFilePathForPlan(path(name))));
         const QString copiedPlanFile = path(u"copy.dasplan"_s);
         QVERIFY(QFile::copy(firstPlanFile, copiedPlanFile));
         QCOMPARE(runCliCommand({u"bundle"_s, copiedPlanFile, u"--out"_s, path(u"out"_s)}).exitCode,
@@ -434,7 +442,7 @@ private slots:
             QCOMPARE(object.keys(),
                      QStringList({u"added"_s, u"diff"_s, u"node"_s, u"path"_s, u"removed"_s}));
             QCOMPARE(object[u"node"_s].toString(), u"indexer1"_s);
-            const bool isNew = object[u"path"_s].toString().endsWith("/hazelcast.properties"_L1);
+            const bool isNew = object[u"path"_s].toString().endsWith(".properties"_L1);
             QVERIFY(object[u"diff"_s].toString().startsWith(isNew ? u"--- /dev/null"_s
                                                                   : u"--- a/indexer1/"_s));
         }

@@ -314,7 +314,7 @@ void TestCheckCommand::mistyped_keys_in_the_plan_file_are_reported()
                 "\n             Correct it in the plan file."
                 "\n             Did you mean \"heapSize\"?"));
     QVERIFY(
-        checkOutputAfterEditingPlan(R"("port": 4000,)", "").contains("nodes/0/port: is missing"));
+        checkOutputAfterEditingPlan(R"("id": "node1",)", "").contains("nodes/0/id: is missing"));
 }
 
 void TestCheckCommand::explain_command_describes_every_validation_rule()

@@ -340,10 +340,11 @@ private slots:
         createPair();
         addJar(u"node1"_s, kOldDriver);
         const CliRun deployment = run(u"deploy --local --yes"_s);
-        verify(deployment, ExitDone, u"will lack "_s + kNewDriver);
+        const QString driver = kConnectorJ8Jar.name;
+        verify(deployment, ExitDone, u"will lack "_s + driver);
         verify(deployment, ExitDone, u"2 nodes configured, but the database driver is missing"_s);
-        QVERIFY(!readFile(path(u"node1/START-HERE.txt"_s))->contains(kNewDriver.toUtf8()));
-        QVERIFY(readFile(path(u"node2/START-HERE.txt"_s))->contains(kNewDriver.toUtf8()));
+        QVERIFY(!readFile(path(u"node1/START-HERE.txt"_s))->contains(driver.toUtf8()));
+        QVERIFY(readFile(path(u"node2/START-HERE.txt"_s))->contains(driver.toUtf8()));
     }
 
     void peer_counts_without_being_named()

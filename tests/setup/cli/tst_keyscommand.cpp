@@ -80,6 +80,17 @@ private slots:
               QByteArray("IPAddress: " + m_plan.nodes[1].ip.toUtf8())})
             QVERIFY2(description.contains(line), (line + '\n' + description).constData());
         QCOMPARE(keystoreIssuesText(), u""_s);
+        // The nodes' certificate comes first, and that of the signing key second.
+        QVERIFY(description.indexOf("CA:false") < description.indexOf("CA:true"));
+        QVERIFY(description.contains("CA:false") &&
+                isReadableOnlyByOwner(path(u"cluster-signing.key"_s)));
+        // A certificate request needs the private key, which proves that Java can decrypt it.
+        QVERIFY_EXIT(
+            runShell(path({}),
+                     {u"-c"_s,
+                      u"keytool -certreq -alias wso2carbon -keystore cluster.jks -storepass $0"_s,
+                      QString::fromUtf8(password)}),
+            0);
         const QString command = QString::fromUtf8(keysCommandRun.out).section(u'\n', -2);
         QVERIFY_EXIT(
             runShell(path({}), {u"-c"_s, command.trimmed() + u" -noprompt -storepass secret"_s}),
@@ -107,17 +118,17 @@ private slots:
             return serverCertificate(fileContent(path(u"cluster.jks"_s)), kDefaultKeyAlias).value();
         };
         const ServerCertificate oldCertificate = certificate();
+        const QByteArray trustedByClients = fileContent(path(u"cluster-certificate.pem"_s));
         reloadPlan();
         m_plan.nodes[0].hostName = u"new.example.com"_s;
         savePlan();
         QCOMPARE(keystoreIssuesText(),
                  u"warning keystore.names The certificate lacks these names: new.example.com\n"_s);
         QVERIFY(run(u"keys --renew"_s).err.contains("also accept this one"));
-        QVERIFY(describeKeystore(u"cluster.jks"_s, kPassword).contains("CA:true"));
         QCOMPARE(certificate().publicKey, oldCertificate.publicKey);
         QCOMPARE(certificate().subject, oldCertificate.subject);
         QCOMPARE(certificate().names, oldCertificate.names + QStringList{u"new.example.com"_s});
-        QCOMPARE(fileContent(path(u"cluster-certificate.pem"_s)), certificate().toPem());
+        QCOMPARE(fileContent(path(u"cluster-certificate.pem"_s)), trustedByClients);
         QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
         verifyNodeUsesKeystore(u"cluster.jks"_s);
         QVERIFY_EXIT(run(u"diff"_s), ExitDone);
@@ -174,19 +185,48 @@ private slots:
         QVERIFY(QDir(bundles.path()).isEmpty());
     }
 
-    void without_keytool_nothing_is_written()
+    void renewal_without_the_signing_key_is_a_key_change()
+    {
+        QVERIFY_EXIT(run(u"keys"_s), ExitDone);
+        QVERIFY_EXIT(run(u"deploy --local"_s), ExitDone);
+        const QByteArray trustedByClients = fileContent(path(u"cluster-certificate.pem"_s));
+        QVERIFY(QFile::remove(path(u"cluster-signing.key"_s)));
+        const CliRun renewal = run(u"keys --renew"_s);
+        QVERIFY_EXIT(renewal, ExitDone);
+        QVERIFY2(!renewal.err.contains("also accept this one"), renewal.err.constData());
+        QVERIFY(fileContent(path(u"cluster-certificate.pem"_s)) != trustedByClients);
+        const CliRun refused = run(u"deploy --local --yes"_s);
+        QVERIFY2(refused.exitCode == ExitUsage && refused.err.contains("key-change"),
+                 refused.err.constData());
+        QVERIFY_EXIT(run(u"deploy --local --accept key-change"_s), ExitDone);
+        verifyNodeUsesKeystore(u"cluster.jks"_s);
+    }
+
+    void damaged_signing_key_is_named_and_kept()
+    {
+        QVERIFY_EXIT(run(u"keys"_s), ExitDone);
+        createFile(path(u"cluster-signing.key"_s), "damaged");
+        const test::FolderSnapshot snapshotBefore = snapshotFolder();
+        const CliRun renewal = run(u"keys --renew"_s);
+        QVERIFY2(renewal.err.contains("cluster-signing.key: The signing key is damaged"),
+                 renewal.err.constData());
+        QCOMPARE(test::firstDifference(snapshotFolder(), snapshotBefore), u""_s);
+    }
+
+    void only_a_self_signed_certificate_needs_keytool()
     {
         const QByteArray searchPath = qgetenv("PATH");
         const auto pathRestorer = qScopeGuard([&searchPath] { qputenv("PATH", searchPath); });
         qputenv("PATH", "/nonexistent");
         qunsetenv("JAVA_HOME");
-        qunsetenv(kKeystorePasswordVariable);
+        QVERIFY_EXIT(run(u"keys"_s), ExitDone);
+        QVERIFY_EXIT(run(u"keys --renew"_s), ExitDone);
+        useKeystore(u"own.jks"_s);
         const test::FolderSnapshot snapshotBefore = snapshotFolder();
-        const CliRun failedRun = run(u"keys"_s);
+        const CliRun failedRun = run(u"keys --renew"_s);
         QVERIFY(failedRun.exitCode != ExitDone);
         QVERIFY2(failedRun.err.contains("keytool is missing"), failedRun.err.constData());
         QCOMPARE(test::firstDifference(snapshotFolder(), snapshotBefore), u""_s);
-        QVERIFY(run(u"check"_s).out.contains("keytool is missing"));
     }
 
     void check_reads_the_keystore_of_the_plan_data()
@@ -221,10 +261,6 @@ private slots:
         qunsetenv(kKeystorePasswordVariable);
         QVERIFY(keystoreIssuesText().contains(
             "keystore.untested The contents of the keystore are not"_L1));
-        m_plan.security.keystore = kNewKeystorePathPlaceholder;
-        savePlan();
-        QVERIFY(keystoreIssuesText().startsWith("error keystore.pending"_L1));
-        QVERIFY_EXIT(run(u"deploy --local"_s), ExitUsage);
     }
 
     void colleague_without_the_keystore_gets_no_error()

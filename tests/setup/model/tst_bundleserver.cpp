@@ -335,7 +335,7 @@ private slots:
         VERIFY_RUN(runOnHost(u"start"_s), 2, "systemctl start any.service [service]");
         m_fixture->node.roles = Role::Receiver;
         m_fixture->regenerateBundle();
-        VERIFY_RUN(runOnHost(u"install"_s), 0, "Root must update the service any.service");
+        VERIFY_RUN(runOnHost(u"install"_s), 0, "of the service any.service");
         const test::StandInServer server(m_fixture->node.home);
         VERIFY_RUN(runOnHost(u"stop"_s), 2, "systemctl stop any.service [service]");
     }

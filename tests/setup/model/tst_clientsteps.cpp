@@ -76,7 +76,8 @@ private slots:
                    u"<DASRestApiURL>https://10.0.0.1:9444</DASRestApiURL>"_s,
                    u"<name>jdbc/WSO2AM_STATS_DB</name>"_s,
                    u"<url>jdbc:mysql://192.0.2.53:3306/statdb?useSSL=false&amp;"
-                   "allowPublicKeyRetrieval=true&amp;characterEncoding=UTF-8</url>"_s,
+                   "allowPublicKeyRetrieval=true&amp;characterEncoding=UTF-8&amp;"
+                   "sslMode=PREFERRED&amp;fallbackToSystemKeyStore=false</url>"_s,
                    u"<username>root</username>"_s,
                    u"<password>ENTER-THE-PASSWORD</password>"_s};
         QTest::newRow("Identity Server")

@@ -118,6 +118,7 @@ private slots:
         // For each kind of jar that the plan lacks, validation offers an automatic fix. Applying
         // the fixes must add the discovered jar files to the plan.
         ClusterPlan plan = samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s);
+        plan.connection().urlOptions = u"useSSL=false"_s; // These suit Connector/J 5.1.
         const auto applyFix = [&](const QString &rule) {
             for (const Issue &issue : validateWithJars(plan, jars)) {
                 if (issue.id == rule && issue.fix.apply)
@@ -137,7 +138,7 @@ private slots:
              validateWithJars(samplePlan(Pattern::Custom, u"wso2das-3.0.0"_s), {}))
             fixLabels.append(issue.fix.label);
         const QString text = fixLabels.join(u'\n');
-        QVERIFY2(text.contains(u"mysql:mysql-connector-java:5.1.49"_s), qPrintable(text));
+        QVERIFY2(text.contains(u"com.mysql:mysql-connector-j:8.0.33"_s), qPrintable(text));
         QVERIFY2(text.contains(u"--fetch-jars"_s), qPrintable(text));
     }
 
@@ -308,7 +309,8 @@ private slots:
             changeDatabaseType(plan.connection(), type);
             for (const JarDownloadInfo &jar : missingJars(plan, {}))
                 addJarToPlan(plan, u"/jars/"_s + jar.name);
-            QCOMPARE(plan.connection().driverJar, u"/jars/"_s + type.recommendedDriver.name);
+            QCOMPARE(plan.connection().driverJar,
+                     u"/jars/"_s + (isMySql(type) ? kConnectorJ8Jar : type.recommendedDriver).name);
             QCOMPARE(plan.deploymentSync.clientJars.size(), 6);
             QVERIFY(missingJars(plan, {}).isEmpty());
         }
@@ -333,6 +335,8 @@ private slots:
         plan.deploymentSync = {};
         plan.connection().driverJar.clear();
         const auto missing = [&plan] { return jarFileNames(missingJars(plan, {})); };
+        QCOMPARE(missing(), QStringList{kConnectorJ8Jar.name});
+        plan.connection().urlOptions = u"useSSL=false"_s;
         QCOMPARE(missing(), QStringList{u"mysql-connector-java-5.1.49.jar"_s});
         plan.connection().urlOptions = u"sslMode=REQUIRED"_s;
         QCOMPARE(missing(), QStringList{kConnectorJ8Jar.name});

@@ -121,11 +121,11 @@ private slots:
                               u"MySQL at 192.0.2.53:3306"_s, u"hbase1.example.com:2181"_s,
                               u"Subversion at"_s, u"for publishers: 7611 7711 9611 9711"_s,
                               u"1. PREPARE THE HOST, AS ROOT"_s, u"4. ADD THE MISSING JARS"_s,
-                              u"lib/mysql-connector-java-5.1.49.jar, from Maven Central"_s,
+                              u"lib/mysql-connector-j-8.0.33.jar, from Maven Central"_s,
                               u"repository/components/dropins/svnkit-all-1.8.7.wso2v1.jar"_s,
                               u"https://192.0.2.21:9443/carbon"_s,
                               u"sh bin/wso2server.sh -receiverNode start"_s}));
-        QVERIFY(!text.contains("iptables"_L1) && !text.contains(" undo "_L1));
+        QVERIFY(!text.contains("iptables -"_L1) && !text.contains(" undo "_L1));
         QCOMPARE(text.count(plan.node(u"receiver2"_s)->home + u'\n'), 1);
     }
 

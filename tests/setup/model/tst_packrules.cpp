@@ -1,6 +1,7 @@
 #include "base/pack/packinspection.h"
 #include "base/plan/sampleplan.h"
 #include "base/profile/profilecatalog.h"
+#include "setup/rules/safevalues.h"
 #include "setup/rules/validate.h"
 #include "support/fakepack.h"
 #include "support/guideplan.h"
@@ -39,7 +40,9 @@ PackInspectionResult inspectionWithoutIssues()
 
 ClusterPlan planWithCustomPattern()
 {
-    return test::samplePlanWithWso2GuideHomes(Pattern::Custom, kProductId);
+    ClusterPlan plan = test::samplePlanWithWso2GuideHomes(Pattern::Custom, kProductId);
+    plan.connection().urlOptions.clear(); // The pack has Connector/J 5.1.
+    return findMissingSafeValues(plan, {}).safePlan;
 }
 
 /// Returns a line such as "warning pack.node-id source" for each issue.
@@ -434,9 +437,9 @@ void TestPackRules::each_trace_of_earlier_use_gives_an_issue()
     PackInspectionResults packs{inspectionWithoutIssues(), {}};
     spoil(changed, packs);
     QList<Issue> issues = validateWithPacks(changed, packs);
-    // Ignore the general hints about missing jars, which have their own test.
+    // Ignore the general findings about missing jars and safe values, which have their own tests.
     issues.removeIf([](const Issue &issue) {
-        return issue.id == u"mysql.driver-jar.missing"_s ||
+        return issue.id == u"mysql.driver-jar.missing"_s || issue.id == u"security.safe-values"_s ||
                issue.id == u"sync.client-jars.missing"_s;
     });
     QVERIFY2(issueLines(issues) == lines, qPrintable(issueLines(issues).join(u'\n')));

@@ -298,8 +298,8 @@ void TestRules::every_rule_has_a_test_row()
     // These rules never come alone. tst_innodb and users_among_statistics_are_reported_on_mysql()
     // test them.
     testedRuleIds += {u"purging.myisam"_s, u"database.statistics.users"_s};
-    // This rule needs a pack, so tst_packrules tests it.
-    testedRuleIds.insert(u"security.admin-password"_s);
+    // These rules need a pack, so tst_packrules and tst_safedefaults test them.
+    testedRuleIds += {u"security.admin-password"_s, u"security.safe-values"_s};
     // The rules about the content of jars are tested in tst_jars.
     testedRuleIds += {u"jar.unreadable"_s, u"jar.damaged"_s, u"mysql.driver-jar.not-a-driver"_s,
                       u"sync.client-jars.no-bundle"_s};

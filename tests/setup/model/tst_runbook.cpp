@@ -222,9 +222,10 @@ private slots:
         for (const QString &port : u"4041 8082 11501 6067 9764"_s.split(u' ')) {
             QCOMPARE(capturedTexts(u"\"([^\"]*)\",\"[^\"]*\",\"%1\""_s.arg(port), csv),
                      QStringList(u"KEEP CLOSED"_s));
-            const QRegularExpression closed(u"Keep [a-zA-Z ]*closed:[^:|]* %1\\b"_s.arg(port));
-            QCOMPARE(instructions.count(port), 1);
-            QVERIFY2(instructions.contains(closed), qPrintable(port));
+            const QRegularExpression closed(u"Keep closed:[^:|]* %1\\b"_s.arg(port));
+            const QRegularExpression restricted(
+                u"(that need them:[\\d\\s]*|--dports [\\d,]*)%1\\b"_s.arg(port));
+            QVERIFY2(instructions.contains(restricted), qPrintable(port));
             QCOMPARE(page.count(port), plan.nodes.size());
             QCOMPARE(page.count(closed), plan.nodes.size());
         }

@@ -118,6 +118,7 @@ private slots:
         plan.deploymentSync.kind = DeploymentSyncKind::Svn;
         plan.deploymentSync.url = m_repository->url(u"first"_s);
         plan.deploymentSync.user = u"das"_s;
+        plan.deploymentSync.allowsPlainHttp = true;
         m_user = std::make_unique<test::SimulatedUser>(plan);
         tests().setTaskFactory([](const ProbeInput &input) {
             return probeTasks(input, {ServiceId::Databases, ServiceId::Subversion});
@@ -218,6 +219,27 @@ private slots:
         m_user->click(u"testConnectionButton"_s);
         waitForTest(ServiceId::Subversion);
         QCOMPARE(m_repository->passwordCount, 1);
+    }
+
+    void password_goes_over_plain_http_only_after_consent()
+    {
+        const auto allowPlainHttp = [this](bool isAllowed) {
+            driver().session().update(u"x"_s, [isAllowed](ClusterPlan &plan) {
+                plan.deploymentSync.allowsPlainHttp = isAllowed;
+            });
+        };
+        allowPlainHttp(false);
+        QVERIFY(driver().wizard().goToStep(u"deployment-synchronizer"_s));
+        m_user->fill(u"svnPasswordEdit"_s, u"secret"_s);
+        waitForTest(ServiceId::Subversion);
+        m_user->click(u"testConnectionButton"_s);
+        waitForTest(ServiceId::Subversion);
+        QCOMPARE(m_repository->passwordCount, 0);
+        driver().saveScreenshot(u"synchronizer-plain-http"_s);
+        allowPlainHttp(true);
+        waitForTest(ServiceId::Subversion);
+        m_user->click(u"testConnectionButton"_s);
+        QTRY_VERIFY_WITH_TIMEOUT(m_repository->passwordCount > 0, test::kBackgroundWorkTimeoutMs);
     }
 
     void refused_subversion_password_is_sent_again_only_after_a_click()

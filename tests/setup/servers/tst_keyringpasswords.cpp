@@ -64,7 +64,7 @@ void TestKeyringPasswords::initTestCase()
     QVERIFY(m_session.startKeyring());
     storePassword(u"mysql://root@192.0.2.53:3306"_s, u"of the ring"_s);
     storePassword(u"mysql://root@192.0.2.55:3306"_s, u"of the ring ${"_s);
-    storePassword(u"svn das http://svn.example.com/svn/das300rc_repo"_s, u"of the ring"_s);
+    storePassword(u"svn das https://svn.example.com/svn/das300rc_repo"_s, u"of the ring"_s);
     m_session.stopKeyring();
 }
 

@@ -232,7 +232,8 @@ private slots:
         SampleWizardFixture fixture;
         fixture.openFileChangesView();
         QVERIFY(fixture.driver.find(u"changesDiff"_s)->isVisible());
-        QVERIFY(fixture.driver.reason().startsWith(u"Enter the MySQL"_s));
+        QTRY_VERIFY_WITH_TIMEOUT(fixture.driver.reason().startsWith(u"Enter the MySQL"_s),
+                                 test::kBackgroundWorkTimeoutMs);
     }
 
     void missing_pack_is_reported_with_a_button_that_chooses_it()

@@ -9,6 +9,7 @@
 #include "setup/databases/databaseedits.h"
 #include "setup/databases/databasemodel.h"
 #include "setup/databases/databasespage.h"
+#include "setup/rules/initialplan.h"
 #include "support/pagetest.h"
 #include "support/scriptedprobes.h"
 #include "support/testmain.h"
@@ -269,9 +270,7 @@ void TestDatabasesPage::entered_url_is_split_into_fields_data()
     const QString loadBalancedUrl = u"jdbc:mysql:loadbalance://db1,db2/{database}"_s;
     QTest::newRow("URL that the fields cannot represent")
         << loadBalancedUrl << u"mysql"_s << u"db1,db2"_s
-        << u"useSSL=false&allowPublicKeyRetrieval=true&"
-           "characterEncoding=UTF-8"_s
-        << loadBalancedUrl;
+        << QString(defaultDatabaseType().defaultUrlOptions) << loadBalancedUrl;
 }
 
 void TestDatabasesPage::entered_url_is_split_into_fields()
@@ -617,7 +616,7 @@ void TestDatabasesPage::empty_host_is_not_an_error_until_it_was_edited()
 
 void TestDatabasesPage::host_field_has_the_initial_focus()
 {
-    test::WizardDriver driver(createStartPlan(Pattern::FullyDistributed, kDefaultProductId));
+    test::WizardDriver driver(createInitialPlan(Pattern::FullyDistributed, kDefaultProductId));
     QApplication::setActiveWindow(&driver.wizard());
     QVERIFY(driver.wizard().goToStep(u"databases"_s));
     QTRY_COMPARE(QApplication::focusWidget(), driver.find(u"mysqlHostEdit"_s));

@@ -182,7 +182,9 @@ private slots:
         fixture.driver.waitForDetail(u"Subversion password. For "_s);
         QVERIFY(fixture.driver.find(u"writeDatabasePasswordEdit"_s)->isVisible());
         QVERIFY(!fixture.driver.isNextEnabled());
-        QVERIFY(fixture.driver.reason().contains(u"Enter the MySQL"_s));
+        QTRY_VERIFY2_WITH_TIMEOUT(fixture.driver.reason().contains(u"Enter the MySQL"_s),
+                                  qPrintable(fixture.driver.reason()),
+                                  test::kBackgroundWorkTimeoutMs);
         QVERIFY(!fixture.page()->validatePage());
         QVERIFY(!QFileInfo::exists(fixture.path(u"out"_s)));
         fixture.enterPasswords();

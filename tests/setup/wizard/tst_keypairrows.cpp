@@ -77,7 +77,6 @@ private slots:
         KeyPairFixture fixture(createDefaultPlan().security.keystore);
         PlanSession &session = fixture.screen.session;
         QVERIFY(fixture.screen.find<QCheckBox>("ownKeyPairCheck")->isChecked());
-        QVERIFY(!fixture.hasIssue(u"keystore.pending"_s));
         QVERIFY(!session.clusterKeys().reasonNotReady().isEmpty());
         QVERIFY(fixture.requestPreviewAndAwaitKeystore());
         QCOMPARE(session.clusterKeys().reasonNotReady(), u""_s);
@@ -140,18 +139,6 @@ private slots:
         QVERIFY(fixture.requestPreviewAndAwaitKeystore());
         QVERIFY(!fixture.hasIssue(u"keystore.unusable"_s));
         QCOMPARE(fixture.keystoreFiles(), QStringList{u"own.jks"_s});
-    }
-
-    void missing_keytool_turns_off_the_key_pair_option_and_shows_why()
-    {
-        const QByteArray searchPath = qgetenv("PATH");
-        const auto pathRestorer = qScopeGuard([&searchPath] { qputenv("PATH", searchPath); });
-        qputenv("PATH", "/nonexistent");
-        qunsetenv("JAVA_HOME");
-        const KeyPairFixture fixture(createDefaultPlan().security.keystore);
-        const auto *box = fixture.screen.find<QCheckBox>("ownKeyPairCheck");
-        QVERIFY(!box->isChecked() && !box->isEnabled());
-        QVERIFY(fixture.showsText(u"keytool is missing"_s));
     }
 };
 

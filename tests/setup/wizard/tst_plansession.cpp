@@ -6,6 +6,7 @@
 #include "frame/session/sessioninput.h"
 #include "frame/session/startplan.h"
 #include "frame/steps/stepstatus.h"
+#include "setup/rules/initialplan.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
@@ -130,7 +131,7 @@ private slots:
     void value_not_yet_entered_is_reported_as_missing_not_as_an_error()
     {
         PlanSession session;
-        session.start(createStartPlan(Pattern::FullyDistributed, kDefaultProductId));
+        session.start(createInitialPlan(Pattern::FullyDistributed, kDefaultProductId));
         QCOMPARE(countIssues(session.issues().ofRules()).errors, 0);
         const auto isMissing = [&session](const QString &where) {
             return std::ranges::any_of(
@@ -158,7 +159,7 @@ private slots:
     void derived_values_update_until_they_are_edited()
     {
         PlanSession session;
-        session.start(createStartPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
+        session.start(createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         const auto editPlan = [&session](const PlanSession::PlanEdit &edit) {
             session.update(u"x"_s, edit);
         };
@@ -188,7 +189,7 @@ private slots:
         const test::TemporarySettings settings;
         const QString path = settings.path(u"orders.dasplan"_s);
         PlanSession originalSession;
-        originalSession.start(createStartPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
+        originalSession.start(createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
         originalSession.update(u"x"_s,
                                [](ClusterPlan &plan) { plan.nodes[1].hostName = u"own"_s; });
         QVERIFY_OK(originalSession.save(path));
@@ -224,7 +225,7 @@ private slots:
     {
         const test::TemporarySettings settings;
         PlanSession session;
-        const ClusterPlan plan = createStartPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+        const ClusterPlan plan = createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         session.start(plan, false, u"/srv/orders.dasplan"_s);
         session.update(u"x"_s,
                        [](ClusterPlan &editedPlan) { editedPlan.nodes[0].id = u"intake"_s; });
@@ -236,10 +237,10 @@ private slots:
     void new_plan_uses_the_jars_found_on_this_computer()
     {
         PlanSession session;
-        session.start(createStartPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        const JarInfo driverJarInfo{.path = u"/home/me/Downloads/mysql-connector-java-5.1.49.jar"_s,
+        session.start(createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
+        const JarInfo driverJarInfo{.path = u"/home/me/Downloads/mysql-connector-j-8.0.33.jar"_s,
                                     .kind = JarKind::ConnectorJ,
-                                    .version = QVersionNumber(5, 1, 49),
+                                    .version = QVersionNumber(8, 0, 33),
                                     .wasManifestRead = true};
         session.inspectedFiles().setFoldersAndJars(
             {{},
@@ -257,10 +258,10 @@ private slots:
     void driver_that_was_only_found_never_replaces_that_of_a_folder()
     {
         PlanSession session;
-        session.start(createStartPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
-        const JarInfo found{.path = u"/home/me/Downloads/mysql-connector-java-5.1.49.jar"_s,
+        session.start(createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s));
+        const JarInfo found{.path = u"/home/me/Downloads/mysql-connector-j-8.0.33.jar"_s,
                             .kind = JarKind::ConnectorJ,
-                            .version = QVersionNumber(5, 1, 49),
+                            .version = QVersionNumber(8, 0, 33),
                             .wasManifestRead = true};
         const JarInventory jars{{{found.path, found}}, {found}};
         session.inspectedFiles().setFoldersAndJars({{}, {}, jars});
@@ -279,10 +280,10 @@ private slots:
     void opened_plan_deploys_the_driver_that_was_downloaded_earlier()
     {
         PlanSession session;
-        const ClusterPlan plan = createStartPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
+        const ClusterPlan plan = createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
         session.start(plan, true);
         const QSignalSpy changes(&session, &PlanSession::planChanged);
-        const QString name = plan.connection().type->recommendedDriver.name;
+        const QString name = kConnectorJ8Jar.name;
         session.inspectedFiles().setFoldersAndJars({{}, {}, {{}, {}, {name}}});
         QCOMPARE(deploymentInputFromSession(session).plan.connection().driverJar,
                  jarDownloadFolder() + u'/' + name);
@@ -312,7 +313,7 @@ private slots:
     {
         const test::TemporarySettings settings;
         PlanSession session;
-        session.start(createStartPlan(Pattern::FullyDistributed, kDefaultProductId));
+        session.start(createInitialPlan(Pattern::FullyDistributed, kDefaultProductId));
         QVERIFY_OK(session.save(settings.path(u"Orders cluster.dasplan"_s)));
         QCOMPARE(session.plan().cluster.domain, u"orders-cluster.das.domain"_s);
         QVERIFY(!session.isModified());
@@ -323,7 +324,7 @@ private slots:
     void plan_from_a_file_shows_missing_values_as_errors()
     {
         PlanSession session;
-        session.start(createStartPlan(Pattern::FullyDistributed, kDefaultProductId), false,
+        session.start(createInitialPlan(Pattern::FullyDistributed, kDefaultProductId), false,
                       u"/srv/orders.dasplan"_s);
         QVERIFY(session.issues().missingValues().isEmpty());
         QVERIFY(countIssues(session.issues().ofRules()).errors > 0);
@@ -474,7 +475,7 @@ private slots:
     {
         PlanSession session;
         session.update({}, [](ClusterPlan &plan) {
-            plan = createStartPlan(Pattern::MinimumHa, kDefaultProductId);
+            plan = createInitialPlan(Pattern::MinimumHa, kDefaultProductId);
             plan.databases.users.name = u"shared"_s;
         });
         session.rename(u"Web"_s);

@@ -3,6 +3,7 @@
 #include "base/support/fileio.h"
 #include "frame/session/startplan.h"
 #include "setup/output/samplepackzip.h"
+#include "setup/rules/initialplan.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
@@ -21,7 +22,7 @@ namespace {
 
 ClusterPlan initialPlanWithPattern(Pattern pattern)
 {
-    return createStartPlan(pattern, kDefaultProductId);
+    return createInitialPlan(pattern, kDefaultProductId);
 }
 
 } // namespace
@@ -95,7 +96,7 @@ private slots:
 
     void chosen_pack_is_kept_when_the_pattern_changes()
     {
-        ClusterPlan plan = createStartPlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+        ClusterPlan plan = createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
         plan.source = u"/packs/wso2das-3.1.0.zip"_s;
         test::WizardDriver driver(plan);
         driver.click(u"minimum-haRadio"_s);
@@ -126,7 +127,7 @@ private slots:
         // Choosing a product selects its newest version, and switches the plan to a deployment
         // pattern that this version supports (here, minimum high availability).
         QCOMPARE(driver.session().plan(),
-                 createStartPlan(Pattern::MinimumHa, u"wso2am-analytics-2.2.0"_s));
+                 createInitialPlan(Pattern::MinimumHa, u"wso2am-analytics-2.2.0"_s));
         QVERIFY(!driver.find(u"fully-distributedRadio"_s)->isEnabled());
         QVERIFY(driver.find(u"fully-distributedRadio"_s)
                     ->accessibleDescription()
@@ -138,6 +139,19 @@ private slots:
         driver.session().undoStack().undo();
         driver.session().undoStack().undo();
         QCOMPARE(driver.session().plan(), initialPlanWithPattern(Pattern::FullyDistributed));
+    }
+
+    void identity_server_gets_no_pattern_until_the_user_chooses_one()
+    {
+        test::WizardDriver driver(
+            createInitialPlan(Pattern::MinimumHa, u"wso2is-analytics-5.5.0"_s));
+        driver.fill(u"clusterNameEdit"_s, u"orders"_s);
+        const auto *pair = driver.find<QAbstractButton>(u"minimum-haRadio"_s);
+        QVERIFY(!pair->isChecked() && driver.find(u"patternPrices"_s)->isVisible());
+        QCOMPARE(driver.reason(), u"Choose a deployment pattern"_s);
+        driver.saveScreenshot(u"product-identity-server"_s);
+        driver.click(u"minimum-haRadio"_s);
+        QVERIFY(pair->isChecked() && driver.isNextEnabled());
     }
 
     void every_product_can_be_chosen()
@@ -155,7 +169,7 @@ private slots:
     {
         ClusterPlan plan = initialPlanWithPattern(Pattern::Custom);
         changeProduct(plan, u"wso2ei-6.3.0"_s);
-        QCOMPARE(plan, createStartPlan(Pattern::Custom, u"wso2ei-6.3.0"_s));
+        QCOMPARE(plan, createInitialPlan(Pattern::Custom, u"wso2ei-6.3.0"_s));
 
         plan = samplePlan(Pattern::FullyDistributed, kDefaultProductId);
         plan.nodes[0].ip = u"10.0.0.1"_s;
@@ -190,7 +204,7 @@ private slots:
 
     void pair_does_not_inherit_the_svn_libraries_of_another_pattern()
     {
-        ClusterPlan plan = createStartPlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
+        ClusterPlan plan = createInitialPlan(Pattern::FullyDistributed, u"wso2das-3.1.0"_s);
         plan.deploymentSync.clientJars = {u"/srv/svnkit.jar"_s};
         QVERIFY(isUneditedInitialPlan(plan));
         QVERIFY(

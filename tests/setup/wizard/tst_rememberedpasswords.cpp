@@ -18,7 +18,7 @@ using namespace test;
 namespace {
 
 const QString kMysqlKeyringEntry = u"mysql://root@192.0.2.53:3306"_s;
-const QString kSvnKeyringEntry = u"svn das http://svn.example.com/svn/das300rc_repo"_s;
+const QString kSvnKeyringEntry = u"svn das https://svn.example.com/svn/das300rc_repo"_s;
 
 void waitForReplies(const FakeKeyring &keyring)
 {

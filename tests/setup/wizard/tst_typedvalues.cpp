@@ -63,7 +63,7 @@ private slots:
         ClusterPlan savedPlan = user.plan();
         QCOMPARE(savedPlan.security.keystore, folder + u"/Web shop 2.jks"_s);
         savedPlan.security.keystore = u"Web shop 2.jks"_s;
-        savedPlan.security.adminPasswordExists = true;
+        savedPlan.security.adminPasswordExists = savedPlan.security.clusterPasswordExists = true;
         QCOMPARE(readFile(folder + u"/Web shop 2.dasplan"_s).value_or(""), planToJson(savedPlan));
         QCOMPARE(user.driver().find<QLineEdit>(u"writeFolderEdit"_s)->text(),
                  folder + u"/bundles"_s);

@@ -6,6 +6,7 @@
 #include "setup/databases/databasemodel.h"
 #include "setup/eventstore/hostsmodel.h"
 #include "setup/nodes/nodecolumns.h"
+#include "setup/rules/initialplan.h"
 #include "support/clirun.h"
 #include "support/fixedbundletime.h"
 #include "support/resultmacros.h"
@@ -71,7 +72,7 @@ private:
 void TestWalkthrough::initTestCase()
 {
     m_user = std::make_unique<SimulatedUser>(
-        createStartPlan(Pattern::FullyDistributed, kDefaultProductId));
+        createInitialPlan(Pattern::FullyDistributed, kDefaultProductId));
     const QString folder = m_user->path(u"sample"_s);
     QCOMPARE(test::runCliCommand({u"sample"_s, u"--out"_s, folder}).exitCode, 0);
     const Result<QByteArray> bytes = readFile(folder + u"/sample.dasplan"_s);
@@ -127,6 +128,7 @@ void TestWalkthrough::bundles_equal_those_from_the_command_line_for_the_saved_pl
     QVERIFY_OK(bytes);
     ClusterPlan savedPlan = m_samplePlan;
     savedPlan.security.adminPasswordExists = savedPlan.security.hasCustomAdminPassword;
+    savedPlan.security.clusterPasswordExists = savedPlan.security.hasClusterPassword;
     QCOMPARE(*bytes, planToJson(savedPlan));
     QVERIFY(!bytes->contains(kMySqlPassword.toUtf8()) && !bytes->contains(kSvnPassword.toUtf8()));
     verifyNoPasswordLeaks();

@@ -24,12 +24,12 @@ ClusterKeys::ClusterKeys(PlanSession &session) : m_session(session)
             m_session.inspectedFiles().setKeystore(m_inspectionWatcher.result());
         emit changed();
     });
-    connect(&m_keytoolWatcher, &QFutureWatcherBase::finished, this, [this] {
-        if (!m_keytoolWatcher.isCanceled())
-            finish(m_keytoolWatcher.result());
+    connect(&m_keyJobWatcher, &QFutureWatcherBase::finished, this, [this] {
+        if (!m_keyJobWatcher.isCanceled())
+            finish(m_keyJobWatcher.result());
     });
     connect(&session, &PlanSession::planReplaced, this, [this] {
-        m_keytoolWatcher.setFuture({});
+        m_keyJobWatcher.setFuture({});
         m_createdKeystorePath.clear();
         m_errorText.clear();
         m_isBusy = false;
@@ -47,6 +47,7 @@ ClusterKeys::ClusterKeys(PlanSession &session) : m_session(session)
 
 void ClusterKeys::createKeyPairIfMissing()
 {
+    m_session.generatedPasswords().generateClusterPasswordIfMissing();
     if (m_session.plan().security.keystore != kNewKeystorePathPlaceholder || m_isBusy ||
         !m_errorText.isEmpty())
         return;
@@ -71,7 +72,7 @@ void ClusterKeys::createOrRenewKeystore(CertificateRenewal renewal)
         return;
     m_isBusy = true;
     m_errorText.clear();
-    m_keystorePathBeforeKeytoolRun = m_session.plan().security.keystore;
+    m_keystorePathBeforeKeyJob = m_session.plan().security.keystore;
     GeneratedPasswords &passwords = m_session.generatedPasswords();
     if (!hasKeystoreFile(m_session.plan()) &&
         !m_session.passwords().all().contains(kKeystorePasswordName))
@@ -81,7 +82,7 @@ void ClusterKeys::createOrRenewKeystore(CertificateRenewal renewal)
     // could open the keystore.
     passwords.saveAsync([self = QPointer(this), renewal](const Result<> &saved) {
         if (!self.isNull() && saved)
-            self->startKeytool(renewal);
+            self->startKeyJob(renewal);
         else if (!self.isNull())
             self->finish(std::unexpected(saved.error()));
     });
@@ -134,9 +135,9 @@ void ClusterKeys::startKeystoreInspection()
                                                       m_inspectedKeystorePassword));
 }
 
-void ClusterKeys::startKeytool(CertificateRenewal renewal)
+void ClusterKeys::startKeyJob(CertificateRenewal renewal)
 {
-    m_keytoolWatcher.setFuture(
+    m_keyJobWatcher.setFuture(
         runInBackground(ensureKeyPairExists, planWithAbsoluteKeystorePath(), m_session.filePath(),
                         m_session.passwords().all().value(kKeystorePasswordName), renewal));
 }
@@ -146,8 +147,8 @@ void ClusterKeys::finish(const Result<KeyPair> &pair)
     m_isBusy = false;
     if (!pair) {
         m_errorText = pair.error().text();
-    } else if (m_session.plan().security.keystore == m_keystorePathBeforeKeytoolRun) {
-        if (m_keystorePathBeforeKeytoolRun == kNewKeystorePathPlaceholder)
+    } else if (m_session.plan().security.keystore == m_keystorePathBeforeKeyJob) {
+        if (m_keystorePathBeforeKeyJob == kNewKeystorePathPlaceholder)
             m_createdKeystorePath = pair->keystore;
         storeKeystorePathInPlan(pair->keystore);
         startKeystoreInspection();

@@ -28,11 +28,11 @@ public:
     /// file. Also does nothing while the nodes have validation errors, because the certificate
     /// contains their names.
     void createKeyPairIfMissing();
-    /// Runs keytool in a worker thread to create the cluster's keystore. With
+    /// Creates the cluster's keystore in a worker thread. With
     /// CertificateRenewal::Renew, the certificate of an existing keystore is renewed. On success,
     /// the keystore's path is stored in the plan.
     ///
-    /// The keystore password is saved first. If that step or keytool fails, errorText() says why.
+    /// The keystore password is saved first. If either step fails, errorText() says why.
     void createOrRenewKeystore(CertificateRenewal renewal);
 
     /// Inspects the keystore if its file has changed. That also happens by itself within a second.
@@ -53,7 +53,7 @@ private:
     ClusterPlan planWithAbsoluteKeystorePath() const;
     void scheduleInspectionIfChanged();
     void startKeystoreInspection();
-    void startKeytool(CertificateRenewal renewal);
+    void startKeyJob(CertificateRenewal renewal);
     void finish(const Result<KeyPair> &pair);
     void storeKeystorePathInPlan(const QString &keystore);
 
@@ -61,15 +61,15 @@ private:
     QString m_createdKeystorePath; ///< The keystore that was created for the open plan, if any.
     QString m_inspectedKeystorePath;
     QString m_inspectedKeystorePassword;
-    /// The keystore path that the plan had when keytool was started. If the user changes the path
-    /// while keytool runs, the new keystore is not stored in the plan.
-    QString m_keystorePathBeforeKeytoolRun;
+    /// The keystore path that the plan had when the work was started. If the user changes the path
+    /// meanwhile, the new keystore is not stored in the plan.
+    QString m_keystorePathBeforeKeyJob;
     QString m_errorText;
     bool m_isBusy = false;
     QTimer m_inspectionDelayTimer;
     FileWatcher m_keystoreWatcher;
     QFutureWatcher<KeystoreInspectionResult> m_inspectionWatcher;
-    QFutureWatcher<Result<KeyPair>> m_keytoolWatcher;
+    QFutureWatcher<Result<KeyPair>> m_keyJobWatcher;
 };
 
 } // namespace das

@@ -1,6 +1,5 @@
 #include "frame/session/fixinwindow.h"
 
-#include "base/pack/keytool.h"
 #include "base/plan/clusterplan.h"
 #include "base/support/text.h"
 
@@ -8,7 +7,7 @@ namespace das {
 
 Fix fixInWindow(const Issue &issue)
 {
-    if (issue.has(IssueFlag::PublishedKey) && findKeytool())
+    if (issue.has(IssueFlag::PublishedKey))
         return {Text::tr("Give the cluster its own key pair"),
                 [](ClusterPlan &plan) { plan.security.keystore = kNewKeystorePathPlaceholder; }};
     return issue.fix;

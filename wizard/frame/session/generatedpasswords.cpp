@@ -34,6 +34,11 @@ void ignoreResultOfSaving(const Result<> & /*result*/) {}
 QString savedPasswordMessage(const QString &name, const SavedPassword &saved,
                              const QString &planFile)
 {
+    if (name == kClusterPasswordName)
+        return saved.place == SavedPassword::Place::Keyring
+                   ? GeneratedPasswords::tr("The cluster password is saved in the keyring.")
+                   : GeneratedPasswords::tr("The cluster password is saved in %1.")
+                         .arg(withTildeForHome(secretsFilePathForPlan(planFile)));
     const bool isAdministrator = name == kAdminPasswordName;
     if (saved.place == SavedPassword::Place::Keyring)
         return isAdministrator
@@ -104,7 +109,8 @@ void GeneratedPasswords::replace(const QString &name, const QString &password)
 
 bool GeneratedPasswords::canGenerate(const QString &name) const
 {
-    return name == kAdminPasswordName && !m_session.plan().security.adminPasswordExists &&
+    return (name == kAdminPasswordName || name == kClusterPasswordName) &&
+           !recordsPassword(m_session.plan(), name) &&
            !m_session.passwords().all().contains(name) && !m_savedPasswords.contains(name);
 }
 
@@ -113,6 +119,20 @@ void GeneratedPasswords::generate(const QString &name)
     m_enteredNames.remove(name);
     m_session.passwords().set(name, generatePassword());
     save();
+}
+
+void GeneratedPasswords::generateClusterPasswordIfMissing()
+{
+    const ClusterPlan &plan = m_session.plan();
+    const bool awaitsSecretsFile =
+        std::ranges::any_of(m_requiredPasswordNames, [&](const QString &name) {
+            const bool exists =
+                name == kKeystorePasswordName ? hasKeystoreFile(plan) : recordsPassword(plan, name);
+            return exists && !m_session.passwords().all().contains(name);
+        });
+    if (!awaitsSecretsFile && m_requiredPasswordNames.contains(kClusterPasswordName) &&
+        canGenerate(kClusterPasswordName))
+        generate(kClusterPasswordName);
 }
 
 void GeneratedPasswords::save()
@@ -210,8 +230,10 @@ void GeneratedPasswords::loadRequiredPasswords()
     }
     const QStringList names = generatedPasswordNames(m_session.plan());
     const QStringList previousPasswordNames = std::exchange(m_requiredPasswordNames, names);
-    if (previousPasswordNames.contains(kAdminPasswordName) && !names.contains(kAdminPasswordName))
-        m_session.passwords().set(kAdminPasswordName, std::nullopt);
+    for (const QString &name : previousPasswordNames) {
+        if (name != kKeystorePasswordName && !names.contains(name))
+            m_session.passwords().set(name, std::nullopt);
+    }
     for (const QString &name : names) {
         if (!previousPasswordNames.contains(name))
             load(name, name == kAdminPasswordName &&

@@ -12,7 +12,8 @@ namespace das {
 
 class PlanSession;
 
-/// Generates, saves and loads the cluster's administrator password and keystore password.
+/// Generates, saves and loads the administrator password, the keystore password and the cluster
+/// password.
 ///
 /// Nobody else has a copy of these passwords, so they are saved automatically each time the plan is
 /// saved. They go into the desktop's keyring or, if that fails, into a secrets file next to the
@@ -27,7 +28,7 @@ public:
     void setKeyring(Keyring &keyring);
 
     /// Returns true if only change() may replace the password `name`, because a cluster may have
-    /// it. That is so for every administrator's and keystore's password, except for one that the
+    /// it. That is so for every password of this class, except for one that the
     /// user has entered since the last output, and one that does not open the keystore.
     bool isProtected(const QString &name) const;
     /// Stores the text that the user is typing as the password `name`, which may be any password of
@@ -43,6 +44,10 @@ public:
     bool canGenerate(const QString &name) const;
     /// Generates a random password, stores it in the session under `name`, and starts saving it.
     void generate(const QString &name);
+    /// Generates the cluster password if the plan needs one, and canGenerate() allows it. Nobody
+    /// types that password, so the user is not asked. While another password of the cluster is
+    /// missing, nothing is generated: the secrets file that has it may have this one too.
+    void generateClusterPasswordIfMissing();
     /// Starts saving each password that has changed. Does nothing while the plan has no file.
     void save();
     /// Saves and protects the passwords before they go into an output, and then calls `onDone` with

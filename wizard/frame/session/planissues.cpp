@@ -40,12 +40,11 @@ qsizetype indexOfNodeOwningFile(const ClusterPlan &plan, const QString &file)
     return node == plan.nodes.end() ? -1 : node - plan.nodes.begin();
 }
 
-/// Returns true for a missing keystore, which the Review page creates, and for a missing jar that
-/// is not on this computer. MissingJars reports such a jar, and offers its download.
+/// Returns true for a missing jar that is not on this computer. MissingJars reports such a jar, and
+/// offers its download.
 bool isResolvedByDeployment(const Issue &issue)
 {
-    return issue.has(IssueFlag::PendingKeystore) ||
-           (issue.has(IssueFlag::MissingJar) && !issue.fix.apply);
+    return issue.has(IssueFlag::MissingJar) && !issue.fix.apply;
 }
 
 } // namespace

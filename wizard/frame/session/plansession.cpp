@@ -6,6 +6,7 @@
 #include "base/plan/databases.h"
 #include "base/plan/planjson.h"
 #include "base/plan/planpaths.h"
+#include "base/plan/secretsfile.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
 #include "frame/session/clusterkeys.h"
@@ -259,8 +260,7 @@ Result<> PlanSession::save(const QString &path)
     update(tr("change to full paths"),
            [&](ClusterPlan &plan) { keepPathTargets(plan, m_filePath, absolutePath); });
     ClusterPlan savedPlan = m_plan;
-    savedPlan.security.adminPasswordExists |=
-        m_plan.security.hasCustomAdminPassword && m_passwords.all().contains(kAdminPasswordName);
+    recordPasswords(savedPlan, m_passwords.all().keys());
     relativizeKeystorePath(savedPlan, QFileInfo(absolutePath).dir());
     const QByteArray bytes = planToJson(savedPlan);
     if (Result<> written = writeFile(absolutePath, bytes, kPublicFileMode); !written)

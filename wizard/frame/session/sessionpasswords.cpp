@@ -13,7 +13,8 @@ void SessionPasswords::setAll(const Secrets &secrets)
         return;
     const Secrets previous = std::exchange(m_secrets, secrets);
     for (const QString &name : QStringList(m_newNames)) {
-        if (name != kAdminPasswordName && previous.value(name) != m_secrets.value(name))
+        if (name != kAdminPasswordName && name != kClusterPasswordName &&
+            previous.value(name) != m_secrets.value(name))
             setIsNew(name, false);
     }
     emit changed();

@@ -1,10 +1,10 @@
 #include "frame/session/startplan.h"
 
 #include "base/pack/keystoreinspection.h"
-#include "base/pack/keytool.h"
 #include "base/plan/databases.h"
 #include "base/plan/productfamily.h"
 #include "base/profile/profilecatalog.h"
+#include "setup/rules/initialplan.h"
 
 #include <QSettings>
 
@@ -35,7 +35,7 @@ QList<Pattern> supportedPatterns(const QString &productId)
 ClusterPlan newPlanKeepingUserChoices(const ClusterPlan &previousPlan, const QString &productId,
                                       Pattern pattern)
 {
-    ClusterPlan plan = createStartPlan(pattern, productId);
+    ClusterPlan plan = createInitialPlan(pattern, productId);
     copyJarSettings(previousPlan, plan);
     plan.source = previousPlan.source;
     plan.security.keystore = previousPlan.security.keystore;
@@ -47,14 +47,6 @@ ClusterPlan newPlanKeepingUserChoices(const ClusterPlan &previousPlan, const QSt
 }
 
 } // namespace
-
-ClusterPlan createStartPlan(Pattern pattern, const QString &productId)
-{
-    ClusterPlan plan = createInitialPlan(pattern, productId);
-    if (findKeytool())
-        plan.security.keystore = kNewKeystorePathPlaceholder;
-    return plan;
-}
 
 ClusterPlan recreatePlanForPattern(const ClusterPlan &previousPlan, Pattern pattern)
 {
@@ -85,7 +77,7 @@ ClusterPlan createDefaultPlan()
     // The default deployment pattern is hard-coded here instead of being read from the product
     // profile, because loading the profiles would delay the appearance of the window.
     const bool isDas = productFamily(productId) == ProductFamily::Das;
-    return createStartPlan(isDas ? Pattern::FullyDistributed : Pattern::MinimumHa, productId);
+    return createInitialPlan(isDas ? Pattern::FullyDistributed : Pattern::MinimumHa, productId);
 }
 
 void saveLastUsedProduct(const QString &productId)

@@ -4,10 +4,6 @@
 
 namespace das {
 
-/// Returns the result of createInitialPlan(), with the request for a key pair if Java's keytool can
-/// create one.
-ClusterPlan createStartPlan(Pattern pattern, const QString &productId);
-
 /// Creates a fresh plan for another deployment pattern. The cluster's name, the product version and
 /// the paths of the product pack, the keystore and the jars are copied from `previousPlan`.
 ClusterPlan recreatePlanForPattern(const ClusterPlan &previousPlan, Pattern pattern);

@@ -54,7 +54,15 @@ QLayout *ChoiceCard::createRow(const QList<ChoiceCard *> &cards)
 
 void ChoiceCard::setChosen(bool checked)
 {
+    // Qt keeps the checked button of an exclusive group checked.
+    QButtonGroup *group = m_radioButton->group();
+    const bool leavesGroup =
+        !checked && group != nullptr && group->checkedButton() == m_radioButton;
+    if (leavesGroup)
+        group->setExclusive(false);
     m_radioButton->setChecked(checked);
+    if (leavesGroup)
+        group->setExclusive(true);
 }
 
 void ChoiceCard::setReasonUnavailable(const QString &reason)

@@ -24,6 +24,9 @@ QString helpForPassword(const QString &name)
     if (name == kAdminPasswordName)
         return PasswordField::tr("Sets the password of AdminUser in user-mgt.xml. Press Ctrl+E to "
                                  "show it. To replace it, click Change on the Security page.");
+    if (name == kClusterPasswordName)
+        return PasswordField::tr("The nodes need this password to join Hazelcast and Spark. Press "
+                                 "Ctrl+E to show it.");
     if (name == kKeystorePasswordName)
         return PasswordField::tr("The password of the keystore and of its key. It is not saved in "
                                  "the plan. Press Ctrl+E to show it.");

@@ -20,6 +20,8 @@ QString passwordPrompt(const QString &name, const ClusterPlan &plan)
         return Text::tr("Enter the administrator password that the cluster has");
     if (name == kKeystorePasswordName)
         return Text::tr("Enter the keystore password");
+    if (name == kClusterPasswordName)
+        return Text::tr("Enter the cluster password");
     return Text::tr("Enter the %1 password").arg(serviceTitlesForPasswords(plan, {name}));
 }
 
@@ -44,14 +46,14 @@ Result<QString> askForPassword(ClusterTask &task, const QString &name, const Clu
     return password;
 }
 
-/// Generates the administrator's password. Fails unless it was saved, so that no node gets a
+/// Generates the password `name`. Fails unless it was saved, so that no node gets a
 /// password of which the user has no copy.
-Result<QString> generateAdminPassword(ClusterTask &task)
+Result<QString> generateAndSavePassword(ClusterTask &task, const QString &name)
 {
     const QString password = generatePassword();
     const auto saved = task.ask<std::optional<Result<>>>(
-        [&session = task.owner().session(), password](const auto &answer) {
-            session.passwords().set(kAdminPasswordName, password);
+        [&session = task.owner().session(), name, password](const auto &answer) {
+            session.passwords().set(name, password);
             session.generatedPasswords().saveAsync(answer);
         });
     return saved.value_or(fail(Text::tr("Nothing was changed"))).transform([&password] {
@@ -66,10 +68,9 @@ Result<Secrets> requestPasswords(ClusterTask &task, const PasswordRequest &reque
 {
     Secrets secrets;
     for (const QString &name : request.names) {
-        const Result<QString> password =
-            name == kAdminPasswordName && request.mayGenerateAdminPassword
-                ? generateAdminPassword(task)
-                : askForPassword(task, name, plan);
+        const Result<QString> password = request.generatableNames.contains(name)
+                                             ? generateAndSavePassword(task, name)
+                                             : askForPassword(task, name, plan);
         if (!password)
             return std::unexpected(password.error());
         secrets.insert(name, *password);

@@ -1,5 +1,6 @@
 #include "setup/deploy/deploypage.h"
 
+#include "base/plan/secretsfile.h"
 #include "frame/session/clusterkeys.h"
 #include "frame/session/connectiontests.h"
 #include "frame/session/deploymentstate.h"
@@ -587,10 +588,10 @@ void DeployPage::recordSuccess()
         // because a colleague may change them in the meantime.
         session().passwords().clearNewNames();
     }
-    // Saving records in the plan file that the password exists. If it fails, the nodes still refuse
-    // another one.
-    if (const SecurityPlan &security = plan().security;
-        security.hasCustomAdminPassword && !security.adminPasswordExists &&
+    // Saving records in the plan file that the passwords exist. If it fails, the nodes still refuse
+    // other ones.
+    if (ClusterPlan recorded = plan();
+        recordPasswords(recorded, generatedPasswordNames(recorded)) &&
         !session().filePath().isEmpty() && !session().isModified() &&
         !session().hasFileChangedOnDisk())
         std::ignore = session().save(session().filePath());

@@ -50,6 +50,8 @@ QString passwordLabel(const ClusterPlan &plan, const QString &name)
 {
     if (name == kAdminPasswordName)
         return MissingView::tr("Administrator password");
+    if (name == kClusterPasswordName)
+        return MissingView::tr("Cluster password");
     return name == kKeystorePasswordName
                ? MissingView::tr("Keystore password")
                : MissingView::tr("%1 password").arg(serviceTitlesForPasswords(plan, {name}));
@@ -110,6 +112,8 @@ QString passwordRequestText(const ClusterPlan &plan, const QString &name)
                    : MissingView::tr("Enter or generate the administrator password");
     if (name == kKeystorePasswordName)
         return MissingView::tr("Enter the keystore password");
+    if (name == kClusterPasswordName)
+        return MissingView::tr("Enter the cluster password");
     return MissingView::tr("Enter the %1 password").arg(serviceTitlesForPasswords(plan, {name}));
 }
 
@@ -150,6 +154,8 @@ void MissingView::refresh(const DeployTarget &target)
         m_passwordNames.removeDuplicates();
         if (!hasKeystoreFile(m_session.plan())) // The password is generated with the keystore.
             m_passwordNames.removeAll(kKeystorePasswordName);
+        if (m_session.generatedPasswords().canGenerate(kClusterPasswordName))
+            m_passwordNames.removeAll(kClusterPasswordName);
         m_needsKeystore = target.needsKeystore();
     }
     const Readiness readiness = m_session.connectionTests().readiness(target.packs());
@@ -239,9 +245,8 @@ bool MissingView::isMissing(const QString &rowId) const
 /// Returns true for a password that was generated on another computer, so that nobody knows it.
 bool MissingView::isSentByColleague(const QString &passwordName) const
 {
-    return !m_typesSentPasswords &&
-           (passwordName == kKeystorePasswordName ||
-            (passwordName == kAdminPasswordName && m_session.plan().security.adminPasswordExists));
+    return !m_typesSentPasswords && (passwordName == kKeystorePasswordName ||
+                                     recordsPassword(m_session.plan(), passwordName));
 }
 
 CheckRow MissingView::packRow(const DeployTarget &target)

@@ -5,6 +5,7 @@
 #include "frame/widgets/chevronbutton.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/passwordfield.h"
+#include "setup/keys/keypair.h"
 
 #include <QBoxLayout>
 #include <QDesktopServices>
@@ -125,11 +126,17 @@ QList<CheckRow> ResultView::rowsForWhatToKeep()
              .actions = {{tr("Copy &password"), u"copyAdminPasswordButton"_s, copyPassword}},
              .icon = u"locked"_s});
     if (const QFileInfo keystore(m_session.resolvePath(plan.security.keystore));
-        hasKeystoreFile(plan) && keystore.exists())
-        rows.append({.id = u"key"_s,
-                     .title = tr("The cluster's key"),
-                     .detail = tr("Back up %1.").arg(withTildeForHome(keystore.filePath())),
-                     .icon = u"locked"_s});
+        hasKeystoreFile(plan) && keystore.exists()) {
+        const QString signingKey = signingKeyPathForKeystore(keystore.filePath());
+        const QString path = withTildeForHome(keystore.filePath());
+        rows.append(
+            {.id = u"key"_s,
+             .title = tr("The cluster's key"),
+             .detail = QFileInfo::exists(signingKey)
+                           ? tr("Back up %1 and %2.").arg(path, QFileInfo(signingKey).fileName())
+                           : tr("Back up %1.").arg(path),
+             .icon = u"locked"_s});
+    }
     return rows;
 }
 

@@ -1,12 +1,14 @@
 #include "setup/product/productpage.h"
 
 #include "base/plan/planvalues.h"
+#include "base/plan/productfamily.h"
 #include "base/profile/productprofile.h"
 #include "base/support/text.h"
 #include "frame/session/startplan.h"
 #include "frame/widgets/choicecard.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/fieldhelp.h"
+#include "frame/widgets/secondarylabel.h"
 #include "setup/product/packchoice.h"
 #include "setup/product/patternpicture.h"
 #include "setup/product/productchoice.h"
@@ -64,7 +66,18 @@ QString ProductPage::reasonNotReady() const
         return m_pack->reasonNotReady();
     const bool isBlankPlan = session().isNew() && session().filePath().isEmpty() &&
                              std::ranges::all_of(plan().nodes, &QString::isEmpty, &NodePlan::ip);
-    return isBlankPlan && plan().name.isEmpty() ? tr("Enter a name for the cluster") : QString();
+    if (isBlankPlan && plan().name.isEmpty())
+        return tr("Enter a name for the cluster");
+    return awaitsPatternChoice() ? tr("Choose a deployment pattern") : QString();
+}
+
+/// Returns true if no pattern suits the product as a default, and the user has chosen none yet.
+/// Both choices have a price with Identity Server Analytics (facts: event processing, shared
+/// tables).
+bool ProductPage::awaitsPatternChoice() const
+{
+    return productFamily(plan().product) == ProductFamily::IdentityServer && session().isNew() &&
+           m_planIdWithChosenPattern != session().currentPlanId() && isUneditedInitialPlan(plan());
 }
 
 bool ProductPage::validatePage()
@@ -128,8 +141,10 @@ void ProductPage::load(const ClusterPlan &plan)
     }
     const ProductProfile *profile =
         session().isValidationDeferred() ? nullptr : session().profile();
+    const bool awaitsChoice = awaitsPatternChoice();
+    m_pricesLabel->setVisible(productFamily(plan.product) == ProductFamily::IdentityServer);
     for (const auto &[pattern, card] : m_cards.asKeyValueRange()) {
-        card->setChosen(pattern == plan.pattern);
+        card->setChosen(pattern == plan.pattern && !awaitsChoice);
         const bool isSupported = profile == nullptr || profile->patterns.contains(pattern);
         card->setEnabled(pattern == plan.pattern || isSupported);
         card->setReasonUnavailable(
@@ -219,6 +234,13 @@ void ProductPage::addDeploymentPatternCards()
                 tr("If the network between them fails, both become active."));
     addCard(Pattern::Custom, tr("&Custom"), tr("Any number of nodes with any mix of roles."));
     body()->addLayout(ChoiceCard::createRow(m_cards.values()));
+    m_pricesLabel = new SecondaryLabel;
+    m_pricesLabel->setObjectName(u"patternPrices"_s);
+    m_pricesLabel->setText(
+        tr("With this product, a pair counts active sessions twice in their chart. One receiver "
+           "counts right, but has no failover; for that, choose Custom."));
+    m_pricesLabel->hide();
+    body()->addWidget(m_pricesLabel);
 }
 
 void ProductPage::choosePattern(Pattern pattern)
@@ -230,6 +252,11 @@ void ProductPage::choosePattern(Pattern pattern)
         else
             changed.pattern = pattern;
     });
+    if (productFamily(plan().product) == ProductFamily::IdentityServer) {
+        m_planIdWithChosenPattern = session().currentPlanId();
+        reload();
+        emit statusChanged();
+    }
 }
 
 void ProductPage::addPanel(QWidget *panel)

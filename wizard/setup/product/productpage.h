@@ -11,6 +11,7 @@ namespace das {
 class ChoiceCard;
 class PackChoice;
 class ProductChoice;
+class SecondaryLabel;
 
 /// The first page of a plan, with its name, its product and its deployment pattern.
 class ProductPage : public PlanPage {
@@ -40,6 +41,7 @@ private:
     QWidget *createClusterNameRow();
     void addDeploymentPatternCards();
     void choosePattern(Pattern pattern);
+    bool awaitsPatternChoice() const;
 
     QLineEdit *m_clusterNameEdit = nullptr;
     PackChoice *m_pack = nullptr;
@@ -47,6 +49,8 @@ private:
     QString m_awaitedPack;
     ProductChoice *m_productChoice = nullptr;
     QMap<Pattern, ChoiceCard *> m_cards;
+    SecondaryLabel *m_pricesLabel = nullptr;
+    QString m_planIdWithChosenPattern;
 };
 
 } // namespace das

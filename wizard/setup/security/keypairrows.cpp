@@ -1,6 +1,5 @@
 #include "setup/security/keypairrows.h"
 
-#include "base/pack/keytool.h"
 #include "frame/page/planpage.h"
 #include "frame/session/clusterkeys.h"
 #include "frame/session/homepath.h"
@@ -115,8 +114,6 @@ void KeyPairRows::refresh()
 {
     const bool isKeyPairEnabled = !m_session.plan().security.keystore.isEmpty();
     m_useClusterKeyPairCheckBox->setChecked(isKeyPairEnabled);
-    m_useClusterKeyPairCheckBox->setEnabled(
-        isKeyPairEnabled || !m_keystorePathBeforeDisabling.isEmpty() || findKeytool().has_value());
     m_stateLabel->setText(keyPairState());
     const KeystoreInspectionResult inspection =
         m_session.packs().keystore.value_or(KeystoreInspectionResult());
@@ -145,10 +142,8 @@ QString KeyPairRows::certificateExplanation() const
 {
     if (m_clusterKeys.isBusy())
         return m_clusterKeys.reasonNotReady();
-    if (!hasKeystoreFile(m_session.plan())) {
-        const Result<QString> keytool = findKeytool();
-        return keytool ? m_clusterKeys.errorText() : keytool.error().message + u'.';
-    }
+    if (!hasKeystoreFile(m_session.plan()))
+        return m_clusterKeys.errorText();
     const QFileInfo file(
         certificatePathForKeystore(m_session.resolvePath(m_session.plan().security.keystore)));
     if (!m_clusterKeys.errorText().isEmpty() || !m_showsImportCommand || !file.exists())

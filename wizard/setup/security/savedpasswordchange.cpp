@@ -34,9 +34,10 @@ SavedPasswordChange::SavedPasswordChange(PlanSession &session, const QString &pa
     buttons->addStretch();
     buttons->addWidget(cancelButton);
     buttons->addWidget(m_saveButton);
-    QVBoxLayout *layout = createTitledLayout(passwordName == kAdminPasswordName
-                                                 ? tr("Change the administrator password")
-                                                 : tr("Change the saved keystore password"));
+    QVBoxLayout *layout = createTitledLayout(
+        passwordName == kAdminPasswordName     ? tr("Change the administrator password")
+        : passwordName == kClusterPasswordName ? tr("Change the cluster password")
+                                               : tr("Change the saved keystore password"));
     layout->addWidget(withLabelAbove(tr("New password"), m_field));
     layout->addWidget(m_adviceLabel, 1);
     layout->addLayout(buttons);
@@ -82,6 +83,9 @@ void SavedPasswordChange::showAdvice()
         m_passwordName == kAdminPasswordName
             ? tr("If the cluster has been started, change the password in its management console "
                  "first. The previous password is kept with today's date.")
+        : m_passwordName == kClusterPasswordName
+            ? tr("The nodes get it with the next change, for which all of them must stop together. "
+                 "The previous password is kept with today's date.")
             : tr("Enter the password that the keystore has now. The keystore is not changed, and "
                  "the previous password is kept with today's date."));
 }

@@ -8,6 +8,7 @@
 #include "frame/widgets/fieldhelp.h"
 #include "frame/widgets/form.h"
 #include "frame/widgets/passwordfield.h"
+#include "setup/rules/safevalues.h"
 #include "setup/security/keypairrows.h"
 #include "setup/security/savedpasswordchange.h"
 
@@ -29,12 +30,12 @@ public:
     SecurityForm(PlanSession &session, PlanPage &page);
 
 private:
-    /// Fills `row` with the administrator password or the keystore password; `name` says which.
+    /// Fills `row` with the generated password `name`.
     /// The row is visible only while the plan needs that password. `objectName` is the prefix for
     /// the object names of the row's widgets.
     void fillPasswordRow(FormRow *row, const QString &label, const QString &name,
                          const QString &objectName);
-    void markAdminPasswordAsNew();
+    void markPasswordAsNew(const QString &name);
     void openOptionsIfNeeded();
 
     PlanPage &m_page;
@@ -49,11 +50,17 @@ SecurityForm::SecurityForm(PlanSession &session, PlanPage &page)
                     u"adminPassword"_s);
     auto *keyPairRows = new KeyPairRows(*this);
     addGap();
-    addAdvancedSection(tr("Keep the present password or key, or use your own keystore"));
+    addAdvancedSection(tr("Your own keystore, the cluster password, and JMX or other ports"));
     addAdvancedRow()->addSetting(u"security/ownAdminLogin"_s, u"ownAdminPasswordCheck"_s);
     keyPairRows->addAdvancedRows(page);
     fillPasswordRow(addAdvancedRow(), tr("Keystore password"), kKeystorePasswordName,
                     u"keystorePassword"_s);
+    addAdvancedRow()->addSetting(u"security/ownClusterLogin"_s);
+    fillPasswordRow(addAdvancedRow(), tr("Cluster password"), kClusterPasswordName,
+                    u"clusterPassword"_s);
+    for (const QString &key : {u"closeJmx"_s, u"closePlainHttp"_s, u"closeSparkPage"_s,
+                               u"closeUnusedServers"_s, u"privateFiles"_s})
+        addAdvancedRow()->addSetting(u"security/"_s + key);
     connect(&page, &PlanPage::widgetsReloaded, this, &SecurityForm::openOptionsIfNeeded);
 }
 
@@ -77,30 +84,31 @@ void SecurityForm::fillPasswordRow(FormRow *row, const QString &label, const QSt
     setHelp(*changeButton, tr("Replaces the saved password. The previous one is kept."));
     auto *change = new SavedPasswordChange(session(), name, objectName + u"Change"_s, &m_page);
     connect(changeButton, &QPushButton::clicked, change, [change, field] { change->open(field); });
-    if (name == kAdminPasswordName) {
-        connect(field, &PasswordField::passwordEdited, this, &SecurityForm::markAdminPasswordAsNew);
-        connect(change, &SavedPasswordChange::passwordChanged, this,
-                &SecurityForm::markAdminPasswordAsNew);
+    if (name != kKeystorePasswordName) {
+        const auto markAsNew = [this, name] { markPasswordAsNew(name); };
+        connect(field, &PasswordField::passwordEdited, this, markAsNew);
+        connect(change, &SavedPasswordChange::passwordChanged, this, markAsNew);
     }
     GeneratedPasswords &passwords = session().generatedPasswords();
     const auto updateButtonsAndExplanation = [=, this, &passwords] {
         copyButton->setEnabled(session().passwords().all().contains(name));
         changeButton->setVisible(passwords.isProtected(name));
-        row->setExplanation(passwords.storageLocationMessage(name));
+        row->setExplanation(name == kClusterPasswordName && passwords.canGenerate(name)
+                                ? tr("It is generated on the Review page.")
+                                : passwords.storageLocationMessage(name));
     };
     connect(&passwords, &GeneratedPasswords::changed, this, updateButtonsAndExplanation);
     updateButtonsAndExplanation();
 }
 
 /// Makes the next deployment replace the password that the nodes have, if they may have one.
-void SecurityForm::markAdminPasswordAsNew()
+void SecurityForm::markPasswordAsNew(const QString &name)
 {
     const bool mayBeDeployed = !session().isNew() ||
                                session().deploymentState().isKnownAsDeployed() ||
                                rememberedLastOutput(session().filePath()) != PlanOutput::None;
-    session().passwords().setIsNew(kAdminPasswordName,
-                                   mayBeDeployed &&
-                                       session().passwords().all().contains(kAdminPasswordName));
+    session().passwords().setIsNew(name,
+                                   mayBeDeployed && session().passwords().all().contains(name));
 }
 
 /// Opens "More options" when it begins to hide a box that is cleared, or a password that is needed.
@@ -121,6 +129,7 @@ SecurityPage::SecurityPage(PlanSession &session)
                tr("Replace the password and the key that are the same in every download.")),
       m_securityForm(new SecurityForm(session, *this))
 {
+    addIssueList({kSafeValuesKey}, u"safeValuesFindings"_s);
     body()->addWidget(m_securityForm, 1);
     connect(&session.passwords(), &SessionPasswords::changed, this, &PlanPage::statusChanged);
 }

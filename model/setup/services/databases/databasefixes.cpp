@@ -59,6 +59,18 @@ void encryptMySqlConnections(ClusterPlan &plan, const QString &target, bool need
         chooseConnectorJ8(plan);
 }
 
+/// A connection without a jar and without sslMode gets Connector/J 5.1; see driverToDownload().
+void useConnectorJ5(ClusterPlan &plan, const QString &target)
+{
+    changeUrlOptions(plan, target, withoutPreferredTls);
+    for (DatabaseConnection &connection : plan.connections) {
+        if (!connectsToHostAndPort(connection, target))
+            continue;
+        connection.driverJar.clear();
+        connection.driverClass = connection.type->driverClassNames.front();
+    }
+}
+
 } // namespace
 
 Fix fixSuggestedByDatabaseTest(SuggestedFix fix, const QString &target)
@@ -68,6 +80,9 @@ Fix fixSuggestedByDatabaseTest(SuggestedFix fix, const QString &target)
     if (fix == SuggestedFix::PrepareThreshold)
         return {Text::tr("Add prepareThreshold=0"),
                 [target](ClusterPlan &plan) { turnOffPreparedStatements(plan, target); }};
+    if (fix == SuggestedFix::UseOlderDriver)
+        return {Text::tr("Use %1").arg(defaultDatabaseType().recommendedDriver.name),
+                [target](ClusterPlan &plan) { useConnectorJ5(plan, target); }};
     if (fix == SuggestedFix::Encrypt || fix == SuggestedFix::EncryptWithNewDriver)
         return {Text::tr("Encrypt the connection"), [target, fix](ClusterPlan &plan) {
                     encryptMySqlConnections(plan, target,

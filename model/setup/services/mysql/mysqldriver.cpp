@@ -104,6 +104,9 @@ DriverTest testMySqlDriver(const ProbeRun &run, const ProbeInput &input, const M
     std::optional<CheckResult> risk = findTimeZoneRisk(jar, mysql.urlOptions, server);
     if (result.status == State::Error) {
         constexpr QLatin1StringView kInvalidAttributeState{"01S00"};
+        if (test.reply && test.reply->kind == JdbcReply::Kind::OtherFailure &&
+            jar.isConnectorJ8OrLater() && offerOlderDriver(result, input, server.version))
+            return test;
         if (test.reply && isBrokenHandshake(*test.reply, server))
             offerWorkingEncryption(result, input);
         else if (risk && test.reply && test.reply->sqlState == kInvalidAttributeState)

@@ -1,4 +1,5 @@
 #include "base/pack/jars.h"
+#include "base/plan/urloptions.h"
 #include "base/support/text.h"
 #include "setup/services/databases/administrator.h"
 #include "setup/services/databases/databaseclient.h"
@@ -54,7 +55,8 @@ void reportMySqlTls(ProbeRun &run, const ProbeInput &input, const MySqlGreeting 
     if (!tlsVersion.isEmpty())
         return reportEncryptedConnection(run, tlsMode, tlsVersion, details);
     if (!greeting.offersTls && tlsMode.isSetInUrl &&
-        tlsMode.policy == TlsMode::Policy::EncryptIfOffered)
+        tlsMode.policy == TlsMode::Policy::EncryptIfOffered &&
+        !leavesTlsToDriver(input.plan.connection().urlOptions))
         return run.report(
             CheckId::Tls,
             {State::Warning,
@@ -71,31 +73,23 @@ void reportMySqlTls(ProbeRun &run, const ProbeInput &input, const MySqlGreeting 
     reportUnencryptedConnection(run, reason, details);
 }
 
-/// Returns whether the sign-in of `session` has failed only because it was not encrypted.
-bool wasRefusedForLackOfTls(ProbeRun &run, const MySqlGreeting &greeting,
-                            MySqlCredentials credentials, const MySqlSession &session)
-{
-    constexpr unsigned kAccessDeniedError = 1045;
-    constexpr unsigned kTlsRequiredError = 3159;
-    if (!greeting.offersTls || std::exchange(credentials.useTls, true))
-        return false;
-    return session.errorCode() == kTlsRequiredError ||
-           (session.errorCode() == kAccessDeniedError && MySqlSession(run).open(credentials));
-}
+constexpr unsigned kAccessDeniedError = 1045;
+constexpr unsigned kTlsRequiredError = 3159;
 
 void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlGreeting &greeting,
                          const MySqlCredentials &credentials, const MySqlSession &session)
 {
     const unsigned code = session.errorCode();
     const ProbeError fault = describeLastMySqlError(session, input, run);
-    if (!session.isTimeUp() && code == MySqlSession::kTlsError)
+    if (!session.isTimeUp() && code == MySqlSession::kTlsError) {
+        if (CheckResult failure{State::Error, fault.summary};
+            offerOlderDriver(failure, input, greeting.version)) {
+            run.report(CheckId::Tls, failure);
+            return run.skipRemainingChecks(Text::tr("Requires the encryption"));
+        }
         return run.failAndSkipRemaining(CheckId::Tls, fault, Text::tr("Requires the encryption"),
                                         {{u"offered"_s, true}});
-    if (wasRefusedForLackOfTls(run, greeting, credentials, session))
-        return reportUnusableEncryption(
-            run, input,
-            {State::Error,
-             Text::tr("%1 can sign in only over an encrypted connection").arg(credentials.user)});
+    }
     if (credentials.useTls && isClientLibraryError(code))
         run.report(CheckId::Tls, State::NotChecked,
                    Text::tr("The connection ended before this check"));
@@ -103,6 +97,36 @@ void reportSignInFailure(ProbeRun &run, const ProbeInput &input, const MySqlGree
         reportMySqlTls(run, input, greeting, credentials.useTls ? u"TLS"_s : QString());
     run.failAndSkipRemaining(CheckId::SignIn, fault, Text::tr("Requires the sign-in"),
                              {{u"errorCode"_s, int(code)}, {u"user"_s, credentials.user}});
+}
+
+/// Signs `session` in without encryption, as the nodes do, although the server offers it. MySQL
+/// gives one error for a wrong password and for a user who needs encryption. An encrypted sign-in
+/// comes first to tell them apart, so that a wrong password is sent only once.
+bool signInWithoutOfferedTls(ProbeRun &run, const ProbeInput &input, const MySqlGreeting &greeting,
+                             const MySqlCredentials &credentials, MySqlSession &session)
+{
+    MySqlCredentials encrypted = credentials;
+    encrypted.useTls = true;
+    bool isPasswordRight = false;
+    {
+        MySqlSession trial(run);
+        isPasswordRight = trial.open(encrypted);
+        if (!isPasswordRight && trial.errorCode() == kAccessDeniedError) {
+            reportSignInFailure(run, input, greeting, credentials, trial);
+            return false;
+        }
+    }
+    if (session.open(credentials))
+        return true;
+    if (session.errorCode() == kTlsRequiredError ||
+        (isPasswordRight && session.errorCode() == kAccessDeniedError))
+        reportUnusableEncryption(
+            run, input,
+            {State::Error,
+             Text::tr("%1 can sign in only over an encrypted connection").arg(credentials.user)});
+    else
+        reportSignInFailure(run, input, greeting, credentials, session);
+    return false;
 }
 
 /// Signs `session` in. On failure, reports all remaining checks and returns false.
@@ -124,6 +148,8 @@ bool signIn(ProbeRun &run, const ProbeInput &input, const MySqlHandshake &handsh
             {{u"offered"_s, handshake.greeting.offersTls}, {u"used"_s, false}});
         return false;
     }
+    if (handshake.greeting.offersTls && !credentials->useTls)
+        return signInWithoutOfferedTls(run, input, handshake.greeting, *credentials, session);
     if (session.open(*credentials))
         return true;
     reportSignInFailure(run, input, handshake.greeting, *credentials, session);
@@ -174,8 +200,20 @@ void runServerChecks(ProbeRun &run, const ProbeInput &input, const MySqlServer &
     reportResult(run, CheckId::Connections, checkConnectionLimits(input, server));
 }
 
-void testMySql(ProbeRun &run, const ProbeInput &input)
+/// Returns `input` without the default parameter for TLS, if a driver of the nodes ignores it.
+ProbeInput asReadByDrivers(ProbeInput input)
 {
+    QString &options = input.plan.connection().urlOptions;
+    if (leavesTlsToDriver(options) &&
+        std::ranges::any_of(nodeDriverPaths(input),
+                            [](const QString &path) { return identifyJar(path).ignoresSslMode(); }))
+        options = withoutUrlOption(options, u"sslMode"_s);
+    return input;
+}
+
+void testMySql(ProbeRun &run, const ProbeInput &planned)
+{
+    const ProbeInput input = asReadByDrivers(planned);
     const auto handshake = performMySqlHandshake(run, input.plan.connection());
     if (!handshake)
         return run.failAndSkipRemaining(CheckId::Server, handshake.error(),

@@ -101,8 +101,10 @@ bool usesTls(const DatabaseConnection &mysql, const MySqlGreeting &greeting)
 bool wouldIgnoreSslMode(const JarInfo &driver, const ProbeInput &server)
 {
     const auto asksForEncryption = [](const PlannedDatasource &datasource) {
-        const QString sslMode = urlOption(datasource.url.section(u'?', 1), u"sslMode"_s);
-        return !sslMode.isEmpty() && sslMode.compare("DISABLED"_L1, Qt::CaseInsensitive) != 0;
+        const QString options = datasource.url.section(u'?', 1);
+        const QString sslMode = urlOption(options, u"sslMode"_s);
+        return !sslMode.isEmpty() && !leavesTlsToDriver(options) &&
+               sslMode.compare("DISABLED"_L1, Qt::CaseInsensitive) != 0;
     };
     return driver.ignoresSslMode() &&
            std::ranges::any_of(plannedDatasources(server), asksForEncryption);
@@ -118,6 +120,26 @@ QString withWorkingEncryption(QString urlOptions, bool replacesDriver)
     if (mode.checksCertificate)
         sslMode = mode.checksHostName ? u"sslMode=VERIFY_IDENTITY"_s : u"sslMode=VERIFY_CA"_s;
     return withUrlOption(withUrlOption(urlOptions, sslMode), kNoClientCertificate);
+}
+
+bool offerOlderDriver(CheckResult &failure, const ProbeInput &server, const MySqlVersion &version)
+{
+    const QString &options = server.plan.connection().urlOptions;
+    if (!leavesTlsToDriver(options) || version.isMariaDb ||
+        version.versionSeenByDriver() >= QVersionNumber(5, 7, 28))
+        return false;
+    failure.hint = Text::tr("%1 is too old for Connector/J 8. Without encryption, the nodes can "
+                            "use %2 and the URL parameters %3")
+                       .arg(version.text(), defaultDatabaseType().recommendedDriver.name,
+                            withoutPreferredTls(options));
+    failure.facts.fix = SuggestedFix::UseOlderDriver;
+    return true;
+}
+
+QString withoutPreferredTls(const QString &urlOptions)
+{
+    return withoutUrlOption(withoutUrlOption(urlOptions, u"sslMode"_s),
+                            QString(kNoClientCertificate).section(u'=', 0, 0));
 }
 
 void offerWorkingEncryption(CheckResult &failure, const ProbeInput &server)

@@ -37,4 +37,11 @@ QString withWorkingEncryption(QString urlOptions, bool replacesDriver);
 /// nothing if `server` has both already.
 void offerWorkingEncryption(CheckResult &failure, const ProbeInput &server);
 
+/// Gives `failure` the fix that returns to Connector/J 5.1, if the plan has the default parameters
+/// and MySQL is too old for Connector/J 8 (facts: databases, encryption). Returns true if it has.
+bool offerOlderDriver(CheckResult &failure, const ProbeInput &server, const MySqlVersion &version);
+
+/// Returns `urlOptions` without the parameters that only Connector/J 8 knows.
+QString withoutPreferredTls(const QString &urlOptions);
+
 } // namespace das

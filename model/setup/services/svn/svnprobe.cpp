@@ -339,7 +339,12 @@ QList<ProbeTask> svnTestTasks(const ProbeInput &input)
     task.target = formatHostAndPort(target->host, target->port);
     task.checks = svnChecksForScheme(target->scheme);
     task.run = [parsedTarget = *target, plan, password](ProbeRun &run) {
-        SvnConnectionTest(run, parsedTarget, plan, password).run();
+        SvnConnectionTest test(run, parsedTarget, plan, password);
+        if (!usesPlainHttp(plan) || plan.allowsPlainHttp)
+            test.run();
+        else if (test.checkServerResponds())
+            run.skipRemainingChecks(
+                Text::tr("Not tested: the plan does not allow a password over plain HTTP"));
     };
     task.runWithoutSignIn = [parsedTarget = *target, plan](ProbeRun &run) {
         SvnConnectionTest(run, parsedTarget, plan, {}).checkServerResponds();
