@@ -111,7 +111,7 @@ class Cluster:
         self.database = self.create_database()
         self.plan = json.loads(self.das_setup('sample', '--product', 'wso2das-3.1.0', '--pattern', pattern))
         self.plan['source'] = str(pack)
-        self.plan['connections']['main'].update(host=GATEWAY, driverJar=str(next(store.fetched_jars.glob('mysql-*'))))
+        self.plan['connections']['main'].update(host=GATEWAY, driverJar=str(next(store.fetched_jars.glob('mysql-connector-j-*'))))
         self.plan['spark']['symbolicLink'] = SPARK_LINK
         # The scenario "readme" keeps the sample's local registries in H2. All others test them in MySQL.
         self.plan['databases']['local'] = {'connection': 'main'}
@@ -153,6 +153,11 @@ class Cluster:
         self.plan_file.write_text(json.dumps(self.plan, indent=1))
         return self.plan_file
 
+    def _keep_generated_key(self):
+        """Takes over the keystore that das-setup has entered in the plan file, so that the next save_plan() keeps it."""
+        if self.plan_file.exists() and self.plan['security'].get('keystore') == 'new':
+            self.plan['security']['keystore'] = json.loads(self.plan_file.read_text())['security']['keystore']
+
     def environment(self):
         return {'PATH': f'{self.folder}/programs:{os.environ["PATH"]}', 'LC_ALL': 'C.UTF-8', 'HOME': str(self.folder),
                 'DAS_SETUP_MYSQL_PASSWORD': self.password, 'DAS_SETUP_SVN_PASSWORD': SVN_PASSWORD}
@@ -164,6 +169,7 @@ class Cluster:
     def try_das_setup(self, *arguments):
         process = self.start_das_setup(*arguments)
         output, _ = process.communicate()
+        self._keep_generated_key()
         return Outcome(process.returncode, output)
 
     def das_setup(self, *arguments, exit_code=0):

@@ -14,7 +14,7 @@ from pathlib import Path
 
 from checks import TIME_LIMIT, Failure, expect_each_once, expect_eventually, wait_for
 from cluster import Cluster
-from hosts import JAVA_OPTIONS, SERVER_USER, Host, read_log
+from hosts import JAVA_OPTIONS, SERVER_USER, Host, read_log, run
 from pack import ARTIFACT_FOLDER, PackBuilder
 
 EVENT_PORTS = {'thrift': 7611, 'binary': 9611}
@@ -31,9 +31,20 @@ class EventCluster(Cluster):
         self.publisher_folder = folder / 'publisher'
         PackBuilder(store).build_publisher(self.publisher_folder)
 
+    def trust_first_certificate(self):
+        """Makes the publisher trust only the cluster's certificate. It does that once, so a renewal must work without an import."""
+        certificate = self.publisher_folder / 'certificate.pem'
+        if certificate.exists():
+            return
+        shutil.copy(self.folder / 'cluster-certificate.pem', certificate)
+        truststore = self.publisher_folder / 'client-truststore.jks'
+        truststore.unlink()
+        run(self.store.java / 'bin/keytool', '-importcert', '-noprompt', '-file', certificate, '-keystore', truststore, '-storepass', 'wso2carbon')
+
     @contextlib.contextmanager
     def publisher(self, protocol, url):
         """Starts WSO2's publisher, and yields a function that sends a batch of events with the numbers 1 to `size`."""
+        self.trust_first_certificate()
         command = [self.store.java / 'bin/java', *JAVA_OPTIONS.split(), '-Xmx128m', '-cp', '.:*', '-Djavax.net.ssl.trustStore=client-truststore.jks',
                    '-Djavax.net.ssl.trustStorePassword=wso2carbon', 'Publisher', 'data-agent-config.xml', protocol.capitalize(), url]
         with ((self.folder / 'publisher.log').open('a') as log,

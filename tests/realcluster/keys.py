@@ -1,9 +1,6 @@
 """Tests a new pair of nodes that has its own administrator password and its own key pair."""
-import re
-import shlex
 import socket
 import ssl
-import subprocess
 
 from checks import TIME_LIMIT, expect, expect_eventually
 from events import EventPair
@@ -15,13 +12,7 @@ class SecuredPair(EventPair):
     STEPS = ('deploy_with_own_key', 'deploy_after_manual_edit', 'send_events', 'renew_certificate', 'reject_default_password')
 
     def deploy_with_own_key(self):
-        output = self.das_setup('keys', self.save_plan())
-        self.plan.setdefault('security', {})['keystore'] = 'cluster.jks'
         self.certificate_file = self.folder / 'cluster-certificate.pem'
-        (self.publisher_folder / 'client-truststore.jks').unlink()
-        (self.publisher_folder / self.certificate_file.name).write_bytes(self.certificate_file.read_bytes())
-        _, *options = shlex.split(re.search(r'keytool -importcert.*', output)[0])
-        subprocess.run([self.store.java / 'bin/keytool', *options, '-noprompt', '-storepass', 'wso2carbon'], cwd=self.publisher_folder, check=True)
         self.deploy()
         expect('both servers run', list(self.servers()) == list(self.hosts), self.servers())
 
@@ -38,10 +29,10 @@ class SecuredPair(EventPair):
 
     def renew_certificate(self):
         """Renews the certificate, while the publisher keeps its truststore with the previous certificate."""
-        previous_certificate = self.certificate_file.read_text()
+        previous_certificate = self.presented_certificate(self.hosts['node1'].address, 9443)
         self.das_setup('keys', self.plan_file, '--renew')
-        expect('the certificate is a new one', self.certificate_file.read_text() != previous_certificate)
         self.deploy()
+        expect('the certificate is a new one', self.presented_certificate(self.hosts['node1'].address, 9443) != previous_certificate)
         self.expect_secured_cluster('renewed')
 
     def reject_default_password(self):
@@ -59,14 +50,13 @@ class SecuredPair(EventPair):
                                   lambda: send(f'{batch}-{protocol}', 1) or self.stored_numbers(f'{batch}-{protocol}'))
         status = self.status('--event', '--yes')
         expect('the test event arrives', status.event_steps and not status.failed_steps, status)
-        certificate = ssl.PEM_cert_to_DER_cert(self.certificate_file.read_text())
+        certificate = self.presented_certificate(self.hosts['node1'].address, 9443)
         for node, host in self.hosts.items():
             for port, purpose in TLS_PORTS.items():
-                expect(f'{node} presents the exported certificate for {purpose}', self.presented_certificate(host.address, port) == certificate)
+                expect(f'{node} presents the cluster\'s certificate for {purpose}', self.presented_certificate(host.address, port) == certificate)
 
     def presented_certificate(self, address, port):
         """Returns the server's certificate in DER format. Fails unless it is valid for a client that trusts only the exported certificate."""
         context = ssl.create_default_context(cafile=self.certificate_file)
-        context.verify_flags &= ~ssl.VERIFY_X509_STRICT  # Keytool leaves out some extensions that strict verification requires.
         with context.wrap_socket(socket.create_connection((address, port), TIME_LIMIT), server_hostname=address) as server:
             return server.getpeercert(binary_form=True)

@@ -74,10 +74,8 @@ class Store:
         self._fetch_driver_and_svn_client(program)
 
     def download_mysql8(self):
-        """Downloads a current MySQL and the driver that can encrypt its connections to it."""
+        """Downloads a current MySQL, which offers TLS."""
         self._install_conda_package(self.mysql8, 'mysql=8.4.2=h27aab58_0', 'fbb3b3b30c039a9f02bc6307e4c05a40fcaed18368ebfab7bbb48a9c007de419')
-        run_maven(HERE.parent / 'realservers/pom.xml', f'{COPY_PLUGIN}:copy', '-Dartifact=com.mysql:mysql-connector-j:8.0.33',
-                  f'-DoutputDirectory={self.folder}/connectorj-8')
 
     @staticmethod
     def _install_conda_package(folder, package, sha256):

@@ -121,7 +121,7 @@ class DeployedPair(SmallCluster):
 
     def compare_time_zones(self):
         self.set_nodes(*PAIR)
-        zone = self.plan['cluster'].pop('timeZone')
+        zone, self.plan['cluster']['timeZone'] = self.plan['cluster']['timeZone'], None
         output = ' '.join(self.deploy('--check', exit_code=1).split())
         self.plan['cluster']['timeZone'] = zone
         expect('without a time zone in the plan, the host check names those of the hosts',

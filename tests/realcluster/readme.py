@@ -10,6 +10,7 @@ from pathlib import Path
 from checks import expect
 from cluster import Cluster, Outcome
 from hosts import GATEWAY, Host
+from ports import expect_no_open_server
 
 README = Path(__file__).parents[2] / 'README.md'
 SSH_USER = 'admin'
@@ -21,11 +22,11 @@ SUDO_RULES = f'Defaults env_keep += "JAVA_OPTS"\n{SSH_USER} ALL=(ALL) NOPASSWD: 
 class ReadmePair(Cluster):
     """A user with sudo deploys a pair into /opt. The default Java of the hosts is too new, and Java 8 is installed beside it."""
 
-    STEPS = ('follow_readme',)
+    STEPS = ('follow_readme', 'list_ports')
 
     def __init__(self, program, store, pack, folder):
         super().__init__(program, store, pack, folder, 'minimum-ha')
-        self.hosts = {f'node{number}': Host(folder, number, store.java) for number in (1, 2)}
+        self.hosts = {f'node{number}': Host(folder, number, store.java, '/opt/wso2das-3.1.0') for number in (1, 2)}
         for host in self.hosts.values():
             host.run(f'useradd -p "*" -d /tmp {SSH_USER} && useradd -d /tmp {OWNER}')
             (host.root / 'etc/sudoers.d' / SSH_USER).write_text(SUDO_RULES)
@@ -52,6 +53,9 @@ class ReadmePair(Cluster):
         for node, host in self.hosts.items():
             owners = host.run('stat -c %U /opt/wso2das-3.1.0 /proc/$(cat /opt/wso2das-3.1.0/wso2carbon.pid)').split()
             expect(f'the folder and the server of {node} belong to {OWNER}', owners == [OWNER, OWNER], owners)
+
+    def list_ports(self):
+        expect_no_open_server(self)
 
     def enter_own_values(self, plan):
         """Changes only the values that the README names."""

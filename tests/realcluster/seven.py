@@ -10,6 +10,7 @@ from checks import expect, expect_eventually, wait_for
 from events import EventCluster
 from hosts import DEFAULT_HOME, SERVER_USER, Host, read_log
 from pack import ARTIFACT_FOLDER
+from ports import expect_no_open_server
 from services import HBase
 from spark import EXECUTOR_CLASS, LEADER_MESSAGE, executor_logs, fail_if_executors_keep_dying, run_queries
 
@@ -29,7 +30,7 @@ class SevenNodes(EventCluster):
     """Runs the seven nodes with a different installation folder on each host, as in WSO2's guide."""
 
     STEPS = ('deploy_to_empty_hosts', 'synchronize_artifacts', 'store_and_find_events', 'send_test_event', 'summarize_with_spark',
-             'restart_all_nodes', 'kill_leading_analyzer', 'kill_indexers')
+             'list_ports', 'restart_all_nodes', 'kill_leading_analyzer', 'kill_indexers')
     REST_NODE = 'dashboard'
 
     def __init__(self, program, store, pack, folder):
@@ -116,6 +117,9 @@ class SevenNodes(EventCluster):
         totals = {record['batch']: record['total'] for record in self.records('TOTALS')}
         expect('the summary table has the size of each batch', totals == BATCH_SIZES, totals)
         expect('both executors are still running', all(executors.values()) and self.executors() == executors, (executors, self.executors()))
+
+    def list_ports(self):
+        expect_no_open_server(self)
 
     def restart_all_nodes(self):
         """Restarts the cluster by the full stop while events arrive."""
