@@ -124,7 +124,9 @@ QJsonObject changesToJson(const QList<ClusterChange> &changes)
                           {u"keepDays"_s, change.newRetentionDays},
                           {u"needsRestart"_s, change.needsRestart},
                           {u"changesTimeZone"_s, change.changesTimeZone},
-                          {u"changesKey"_s, change.changesKey}};
+                          {u"changesKey"_s, change.changesKey},
+                          {u"keepsCertificate"_s, change.keepsCertificate},
+                          {u"keepsSigningKey"_s, change.keepsSigningKey}};
         if (change.earlierPlan)
             entry.insert(u"earlierPlan"_s, QString::fromUtf8(planToJson(*change.earlierPlan)));
         for (const auto &[key, member] : kSavedLists)
@@ -159,7 +161,9 @@ QList<ClusterChange> changesFromJson(const QByteArray &json)
             .newRetentionDays = entry[u"keepDays"_s].toInt(),
             .needsRestart = entry[u"needsRestart"_s].toBool(true),
             .changesTimeZone = entry[u"changesTimeZone"_s].toBool(),
-            .changesKey = entry[u"changesKey"_s].toBool()};
+            .changesKey = entry[u"changesKey"_s].toBool(),
+            .keepsCertificate = entry[u"keepsCertificate"_s].toBool(),
+            .keepsSigningKey = entry[u"keepsSigningKey"_s].toBool()};
         for (const auto &[key, member] : kSavedLists)
             change.*member = entry[key].toVariant().toStringList();
         changes.append(change);

@@ -39,7 +39,9 @@ struct ClusterChange {
     int newRetentionDays = 0; ///< See SettingEffects::newRetentionDays.
     bool needsRestart = true; ///< False if the changed values matter only at a server's start.
     bool changesTimeZone = false;
-    bool changesKey = false; ///< False for a renewed certificate, which has the same key.
+    bool changesKey = false;       ///< False for a renewed certificate, which has the same key.
+    bool keepsCertificate = false; ///< True if a keystore changes, but only in its password.
+    bool keepsSigningKey = false;  ///< True if the new certificate has the signer of the old one.
     QStringList confirmedRisks =
         {}; ///< The English text of each risk that the sender has accepted.
 
@@ -48,7 +50,11 @@ struct ClusterChange {
     std::optional<QJsonValue> unreadableEntry = {};
 
     bool isFirstInstallation() const { return installedNodes.isEmpty() && !unreadableEntry; }
-    bool changesCertificate() const { return writtenFiles.contains(kNodeKeystoreName); }
+    bool changesCertificate() const
+    {
+        return writtenFiles.contains(kNodeKeystoreName) && !keepsCertificate;
+    }
+    bool needsImportByClients() const { return changesCertificate() && !keepsSigningKey; }
     /// Returns the nodes of `earlierPlan` that have left the cluster.
     QList<NodePlan> removedNodes() const;
     /// Returns a translated line for each thing that changes, such as "Heap size: 2g → 3g". The

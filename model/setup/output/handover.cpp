@@ -179,7 +179,7 @@ QList<HandoverStep> stepsBeforeRestart(const ClusterPlan &plan, const RemainingW
     const ClusterChange &change = work.change;
     const bool hasReceivers = !plan.nodesWith(Role::Receiver).isEmpty();
     QList<HandoverStep> steps;
-    if (hasReceivers && change.changesCertificate())
+    if (hasReceivers && change.needsImportByClients())
         steps.append(
             {u"clients"_s, Text::tr("Owners of the publishers"),
              Text::tr("Trust the new certificate before any node restarts, and keep the "

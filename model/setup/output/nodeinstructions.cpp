@@ -210,7 +210,7 @@ QVariantMap changeValues(const ClusterChange &change)
             {u"retentionDays"_s,
              change.newRetentionDays > 0 ? QString::number(change.newRetentionDays) : QString()},
             {u"changesTimeZone"_s, change.changesTimeZone},
-            {u"changesCertificate"_s, change.changesCertificate()},
+            {u"needsImportByClients"_s, change.needsImportByClients()},
             {u"hasConfirmedRisks"_s, !change.confirmedRisks.isEmpty()},
             {u"confirmedRisks"_s, change.confirmedRisks}};
 }

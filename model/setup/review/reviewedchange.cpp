@@ -9,12 +9,20 @@ namespace das {
 
 namespace {
 
-/// Returns true if both versions of `keystore` are known to have the same key.
-bool hasSameKey(const FileChange &keystore)
+/// Notes in `change` what the replaced `keystores` of the nodes keep. Nothing is known to stay of
+/// one that cannot be read.
+void compareKeystores(const QList<FileChange> &keystores, ClusterChange &change)
 {
-    const auto before = inspectKeystoreCached(keystore.before, {}).certificate;
-    const auto after = inspectKeystoreCached(keystore.after, {}).certificate;
-    return before && after && before->publicKey == after->publicKey;
+    change.keepsCertificate = change.keepsSigningKey = !keystores.isEmpty();
+    for (const FileChange &keystore : keystores) {
+        const auto before = inspectKeystoreCached(keystore.before, {}).certificate;
+        const auto after = inspectKeystoreCached(keystore.after, {}).certificate;
+        const bool isKnown = before && after;
+        change.changesKey |= !isKnown || before->publicKey != after->publicKey;
+        change.keepsCertificate &= isKnown && before->der == after->der;
+        change.keepsSigningKey &=
+            isKnown && before->isIssuedBySigningKey() && before->issuer == after->issuer;
+    }
 }
 
 } // namespace
@@ -26,6 +34,7 @@ ClusterChange changeOfReview(const Review &review, const ClusterPlan &plan)
                          .newRetentionDays = review.newRetentionDays,
                          .needsRestart = false,
                          .changesTimeZone = !review.timeZoneWarning.isEmpty()};
+    QList<FileChange> keystores;
     for (const NodePlan &planned : plan.nodes) {
         const auto node = review.filesByNode.constFind(planned.id);
         if (node == review.filesByNode.constEnd())
@@ -42,10 +51,11 @@ ClusterChange changeOfReview(const Review &review, const ClusterPlan &plan)
         for (const FileChange &file : node->files) {
             const QString name = file.path.section(u'/', -1);
             (file.isDeleted() ? change.removedFiles : change.writtenFiles).append(name);
-            if (name == kNodeKeystoreName && !hasSameKey(file))
-                change.changesKey = true;
+            if (name == kNodeKeystoreName)
+                keystores.append(file);
         }
     }
+    compareKeystores(keystores, change);
     change.writtenFiles.removeDuplicates();
     change.removedFiles.removeDuplicates();
     const EnglishTextScope english;
