@@ -11734,10 +11734,6 @@
         <translation>تختلف كلمة مرور المسؤول في هذه الرزم عن الموجودة في الملفات أو الرزم السابقة للعقد: %1. إذا كنت تقصد ذلك، فاطلب من مسؤوليها التثبيت باستخدام --accept password-change. وإلا فأنشئ الرزم مرة أخرى بكلمة مرور العنقود.</translation>
     </message>
     <message>
-        <source>These bundles have another key than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept key-change. Otherwise, create the bundles again with the cluster&apos;s keystore.</source>
-        <translation>يختلف المفتاح في هذه الرزم عن الموجود في الملفات أو الرزم السابقة للعقد: %1. إذا كنت تقصد ذلك، فاطلب من مسؤوليها التثبيت باستخدام --accept key-change. وإلا فأنشئ الرزم مرة أخرى بمخزن مفاتيح العنقود.</translation>
-    </message>
-    <message>
         <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1. With access over SSH, `das-setup keys --from-nodes` fetches both</source>
         <translation>مخزن مفاتيح العنقود مطلوب، لكنه ليس على هذا الحاسوب. اطلب الملف وكلمة مروره ممن أنشأه، وانسخه إلى %1. عند توفر الوصول عبر SSH، يجلب `das-setup keys --from-nodes` كليهما</translation>
     </message>
@@ -13527,10 +13523,6 @@
         <translation>يجلب مخزن المفاتيح وكلمة مروره وكلمة مرور العنقود من عقدة عبر SSH، ويحفظها بجانب الخطة</translation>
     </message>
     <message>
-        <source>The plan was changed. Its next deployment ends this:</source>
-        <translation>تغيّرت الخطة. نشرها التالي يعالج ما يلي:</translation>
-    </message>
-    <message>
         <source>First enters in the plan the safe values that an older or imported cluster lacks</source>
         <translation>يُدخل أولًا في الخطة القيم الآمنة التي تنقص عنقودًا قديمًا أو مستوردًا</translation>
     </message>
@@ -13715,16 +13707,8 @@
         <translation>لدى العقد مفتاح WSO2 المنشور.</translation>
     </message>
     <message>
-        <source>The connection to MySQL is never encrypted.</source>
-        <translation>الاتصال بـ MySQL لا يُشفَّر أبدًا.</translation>
-    </message>
-    <message>
         <source>The cluster lacks safe values that a new one has</source>
         <translation>تنقص العنقودَ قيمٌ آمنة يملكها العنقود الجديد</translation>
-    </message>
-    <message>
-        <source>One full stop takes all of them. To enter them in the plan file, run `das-setup check --make-safe`.</source>
-        <translation>يكفي إيقاف كامل واحد لتطبيقها كلها. لإدخالها في ملف الخطة شغّل `das-setup check --make-safe`.</translation>
     </message>
     <message>
         <source>Take all safe values</source>
@@ -13757,6 +13741,34 @@
     <message>
         <source>Enter the cluster password</source>
         <translation>أدخل كلمة مرور العنقود</translation>
+    </message>
+    <message>
+        <source>The password with which the nodes sign in to each other</source>
+        <translation>كلمة المرور التي تسجّل بها العقد الدخول بعضها إلى بعض</translation>
+    </message>
+    <message>
+        <source>The plan was changed. Its next deployment corrects these faults:</source>
+        <translation>تغيّرت الخطة. نشرها التالي يعالج هذه العيوب:</translation>
+    </message>
+    <message>
+        <source>%1 was missing, so another signing key was created. Back it up, or restore the earlier one and renew again, which spares the clients an import.</source>
+        <translation>كان %1 مفقودًا، فأُنشئ مفتاح توقيع آخر. انسخه احتياطيًا، أو استعد المفتاح السابق وجدّد مرة أخرى، فيُغني ذلك العملاء عن الاستيراد.</translation>
+    </message>
+    <message>
+        <source>These bundles have another key or signer than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept key-change. Otherwise, create the bundles again with the cluster&apos;s keystore and signing key.</source>
+        <translation>يختلف المفتاح أو الموقِّع في هذه الرزم عن الموجود في الملفات أو الرزم السابقة للعقد: %1. إذا كنت تقصد ذلك، فاطلب من مسؤوليها التثبيت باستخدام --accept key-change. وإلا فأنشئ الرزم مرة أخرى بمخزن مفاتيح العنقود ومفتاح توقيعه.</translation>
+    </message>
+    <message>
+        <source>The key pair and the passwords that the cluster has never had are created first.</source>
+        <translation>يُنشأ أولًا زوج المفاتيح وكلمات المرور التي لم تكن للعنقود من قبل.</translation>
+    </message>
+    <message>
+        <source>The connection to MySQL is never encrypted. Connector/J 8 encrypts it.</source>
+        <translation>الاتصال بـ MySQL لا يُشفَّر أبدًا. يشفّره Connector/J 8.</translation>
+    </message>
+    <message>
+        <source>Correcting all of this needs one full stop. To enter the values in the plan file, run `das-setup check --make-safe`.</source>
+        <translation>تتطلب معالجة كل ذلك إيقافًا كاملًا واحدًا. لإدخال القيم في ملف الخطة شغّل `das-setup check --make-safe`.</translation>
     </message>
 </context>
 <context>

@@ -11582,10 +11582,6 @@
         <translation>Diese Bundles haben ein anderes Administratorpasswort als die Dateien oder die früheren Bundles von: %1. Wenn Sie das beabsichtigen, bitten Sie deren Administratoren, mit --accept password-change zu installieren. Erstellen Sie die Bundles andernfalls erneut mit dem Passwort des Clusters.</translation>
     </message>
     <message>
-        <source>These bundles have another key than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept key-change. Otherwise, create the bundles again with the cluster&apos;s keystore.</source>
-        <translation>Diese Bundles haben einen anderen Schlüssel als die Dateien oder die früheren Bundles von: %1. Wenn Sie das beabsichtigen, bitten Sie deren Administratoren, mit --accept key-change zu installieren. Erstellen Sie die Bundles andernfalls erneut mit dem Keystore des Clusters.</translation>
-    </message>
-    <message>
         <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1. With access over SSH, `das-setup keys --from-nodes` fetches both</source>
         <translation>Der Keystore des Clusters wird benötigt, ist aber nicht auf diesem Computer. Bitten Sie die Person, die ihn erstellt hat, um die Datei und ihr Passwort, und kopieren Sie die Datei nach %1. Mit Zugriff über SSH ruft `das-setup keys --from-nodes` beides ab</translation>
     </message>
@@ -13335,10 +13331,6 @@
         <translation>Holt den Keystore, sein Passwort und das Cluster-Passwort per SSH von einem Knoten und speichert sie neben dem Plan</translation>
     </message>
     <message>
-        <source>The plan was changed. Its next deployment ends this:</source>
-        <translation>Der Plan wurde geändert. Seine nächste Bereitstellung behebt Folgendes:</translation>
-    </message>
-    <message>
         <source>First enters in the plan the safe values that an older or imported cluster lacks</source>
         <translation>Trägt zuerst die sicheren Werte in den Plan ein, die einem älteren oder importierten Cluster fehlen</translation>
     </message>
@@ -13523,16 +13515,8 @@
         <translation>Die Knoten haben den veröffentlichten Schlüssel von WSO2.</translation>
     </message>
     <message>
-        <source>The connection to MySQL is never encrypted.</source>
-        <translation>Die Verbindung zu MySQL wird nie verschlüsselt.</translation>
-    </message>
-    <message>
         <source>The cluster lacks safe values that a new one has</source>
         <translation>Dem Cluster fehlen sichere Werte, die ein neuer hat</translation>
-    </message>
-    <message>
-        <source>One full stop takes all of them. To enter them in the plan file, run `das-setup check --make-safe`.</source>
-        <translation>Ein einziger vollständiger Stopp übernimmt alle. Um sie in die Plandatei einzutragen, führen Sie `das-setup check --make-safe` aus.</translation>
     </message>
     <message>
         <source>Take all safe values</source>
@@ -13565,6 +13549,34 @@
     <message>
         <source>Enter the cluster password</source>
         <translation>Geben Sie das Cluster-Passwort ein</translation>
+    </message>
+    <message>
+        <source>The password with which the nodes sign in to each other</source>
+        <translation>Das Passwort, mit dem sich die Knoten untereinander anmelden</translation>
+    </message>
+    <message>
+        <source>The plan was changed. Its next deployment corrects these faults:</source>
+        <translation>Der Plan wurde geändert. Seine nächste Bereitstellung behebt diese Mängel:</translation>
+    </message>
+    <message>
+        <source>%1 was missing, so another signing key was created. Back it up, or restore the earlier one and renew again, which spares the clients an import.</source>
+        <translation>%1 fehlte, daher wurde ein anderer Signaturschlüssel erstellt. Sichern Sie ihn, oder stellen Sie den früheren wieder her und erneuern Sie noch einmal, was den Clients einen Import erspart.</translation>
+    </message>
+    <message>
+        <source>These bundles have another key or signer than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept key-change. Otherwise, create the bundles again with the cluster&apos;s keystore and signing key.</source>
+        <translation>Diese Bundles haben einen anderen Schlüssel oder Aussteller als die Dateien oder die früheren Bundles von: %1. Wenn Sie das beabsichtigen, bitten Sie deren Administratoren, mit --accept key-change zu installieren. Erstellen Sie die Bundles andernfalls erneut mit dem Keystore und dem Signaturschlüssel des Clusters.</translation>
+    </message>
+    <message>
+        <source>The key pair and the passwords that the cluster has never had are created first.</source>
+        <translation>Das Schlüsselpaar und die Passwörter, die der Cluster noch nie hatte, werden zuerst erstellt.</translation>
+    </message>
+    <message>
+        <source>The connection to MySQL is never encrypted. Connector/J 8 encrypts it.</source>
+        <translation>Die Verbindung zu MySQL wird nie verschlüsselt. Connector/J 8 verschlüsselt sie.</translation>
+    </message>
+    <message>
+        <source>Correcting all of this needs one full stop. To enter the values in the plan file, run `das-setup check --make-safe`.</source>
+        <translation>Um all das zu beheben, ist ein einziger vollständiger Stopp nötig. Um die Werte in die Plandatei einzutragen, führen Sie `das-setup check --make-safe` aus.</translation>
     </message>
 </context>
 <context>

@@ -11582,10 +11582,6 @@
         <translation>Estos paquetes tienen una contraseña del administrador distinta de la de los archivos o los paquetes anteriores de: %1. Si es lo que desea, indique a sus administradores que instalen con --accept password-change. De lo contrario, vuelva a crear los paquetes con la contraseña del clúster.</translation>
     </message>
     <message>
-        <source>These bundles have another key than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept key-change. Otherwise, create the bundles again with the cluster&apos;s keystore.</source>
-        <translation>Estos paquetes tienen una clave distinta de la de los archivos o los paquetes anteriores de: %1. Si es lo que desea, indique a sus administradores que instalen con --accept key-change. De lo contrario, vuelva a crear los paquetes con el keystore del clúster.</translation>
-    </message>
-    <message>
         <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1. With access over SSH, `das-setup keys --from-nodes` fetches both</source>
         <translation>Se necesita el keystore del clúster, pero no está en este equipo. Pida el archivo y su contraseña a quien lo haya creado, y cópielo en %1. Con acceso por SSH, `das-setup keys --from-nodes` obtiene ambos</translation>
     </message>
@@ -13335,10 +13331,6 @@
         <translation>Obtiene de un nodo, por SSH, el keystore, su contraseña y la contraseña del clúster, y los guarda junto al plan</translation>
     </message>
     <message>
-        <source>The plan was changed. Its next deployment ends this:</source>
-        <translation>Se cambió el plan. Su próximo despliegue corrige esto:</translation>
-    </message>
-    <message>
         <source>First enters in the plan the safe values that an older or imported cluster lacks</source>
         <translation>Primero introduce en el plan los valores seguros que le faltan a un clúster antiguo o importado</translation>
     </message>
@@ -13523,16 +13515,8 @@
         <translation>Los nodos tienen la clave publicada de WSO2.</translation>
     </message>
     <message>
-        <source>The connection to MySQL is never encrypted.</source>
-        <translation>La conexión con MySQL nunca se cifra.</translation>
-    </message>
-    <message>
         <source>The cluster lacks safe values that a new one has</source>
         <translation>Al clúster le faltan valores seguros que tiene uno nuevo</translation>
-    </message>
-    <message>
-        <source>One full stop takes all of them. To enter them in the plan file, run `das-setup check --make-safe`.</source>
-        <translation>Una sola parada total los aplica todos. Para introducirlos en el archivo del plan, ejecute `das-setup check --make-safe`.</translation>
     </message>
     <message>
         <source>Take all safe values</source>
@@ -13565,6 +13549,34 @@
     <message>
         <source>Enter the cluster password</source>
         <translation>Introduzca la contraseña del clúster</translation>
+    </message>
+    <message>
+        <source>The password with which the nodes sign in to each other</source>
+        <translation>La contraseña con la que los nodos inician sesión entre sí</translation>
+    </message>
+    <message>
+        <source>The plan was changed. Its next deployment corrects these faults:</source>
+        <translation>Se cambió el plan. Su próximo despliegue corrige estos defectos:</translation>
+    </message>
+    <message>
+        <source>%1 was missing, so another signing key was created. Back it up, or restore the earlier one and renew again, which spares the clients an import.</source>
+        <translation>Faltaba %1, así que se creó otra clave de firma. Haga una copia de seguridad, o restaure la anterior y renueve de nuevo, lo que evita una importación a los clientes.</translation>
+    </message>
+    <message>
+        <source>These bundles have another key or signer than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept key-change. Otherwise, create the bundles again with the cluster&apos;s keystore and signing key.</source>
+        <translation>Estos paquetes tienen una clave o un firmante distintos de los de los archivos o los paquetes anteriores de: %1. Si es lo que desea, indique a sus administradores que instalen con --accept key-change. De lo contrario, vuelva a crear los paquetes con el keystore y la clave de firma del clúster.</translation>
+    </message>
+    <message>
+        <source>The key pair and the passwords that the cluster has never had are created first.</source>
+        <translation>Primero se crean el par de claves y las contraseñas que el clúster nunca ha tenido.</translation>
+    </message>
+    <message>
+        <source>The connection to MySQL is never encrypted. Connector/J 8 encrypts it.</source>
+        <translation>La conexión con MySQL nunca se cifra. Connector/J 8 la cifra.</translation>
+    </message>
+    <message>
+        <source>Correcting all of this needs one full stop. To enter the values in the plan file, run `das-setup check --make-safe`.</source>
+        <translation>Corregir todo esto requiere una sola parada total. Para introducir los valores en el archivo del plan, ejecute `das-setup check --make-safe`.</translation>
     </message>
 </context>
 <context>

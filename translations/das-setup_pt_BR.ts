@@ -11582,10 +11582,6 @@
         <translation>Estes bundles têm uma senha do administrador diferente da dos arquivos ou dos bundles anteriores de: %1. Se for essa a intenção, peça aos administradores deles que instalem com --accept password-change. Caso contrário, crie os bundles de novo com a senha do cluster.</translation>
     </message>
     <message>
-        <source>These bundles have another key than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept key-change. Otherwise, create the bundles again with the cluster&apos;s keystore.</source>
-        <translation>Estes bundles têm uma chave diferente da dos arquivos ou dos bundles anteriores de: %1. Se for essa a intenção, peça aos administradores deles que instalem com --accept key-change. Caso contrário, crie os bundles de novo com o keystore do cluster.</translation>
-    </message>
-    <message>
         <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1. With access over SSH, `das-setup keys --from-nodes` fetches both</source>
         <translation>O keystore do cluster é necessário, mas não está neste computador. Peça o arquivo e sua senha a quem o criou e copie-o para %1. Com acesso por SSH, `das-setup keys --from-nodes` obtém ambos</translation>
     </message>
@@ -13335,10 +13331,6 @@
         <translation>Busca em um nó, por SSH, o keystore, sua senha e a senha do cluster, e os salva ao lado do plano</translation>
     </message>
     <message>
-        <source>The plan was changed. Its next deployment ends this:</source>
-        <translation>O plano foi alterado. A próxima implantação corrige isto:</translation>
-    </message>
-    <message>
         <source>First enters in the plan the safe values that an older or imported cluster lacks</source>
         <translation>Primeiro insere no plano os valores seguros que faltam a um cluster antigo ou importado</translation>
     </message>
@@ -13523,16 +13515,8 @@
         <translation>Os nós têm a chave publicada da WSO2.</translation>
     </message>
     <message>
-        <source>The connection to MySQL is never encrypted.</source>
-        <translation>A conexão com o MySQL nunca é criptografada.</translation>
-    </message>
-    <message>
         <source>The cluster lacks safe values that a new one has</source>
         <translation>Faltam ao cluster valores seguros que um novo tem</translation>
-    </message>
-    <message>
-        <source>One full stop takes all of them. To enter them in the plan file, run `das-setup check --make-safe`.</source>
-        <translation>Uma única parada total aplica todos eles. Para inseri-los no arquivo do plano, execute `das-setup check --make-safe`.</translation>
     </message>
     <message>
         <source>Take all safe values</source>
@@ -13565,6 +13549,34 @@
     <message>
         <source>Enter the cluster password</source>
         <translation>Digite a senha do cluster</translation>
+    </message>
+    <message>
+        <source>The password with which the nodes sign in to each other</source>
+        <translation>A senha com que os nós se autenticam entre si</translation>
+    </message>
+    <message>
+        <source>The plan was changed. Its next deployment corrects these faults:</source>
+        <translation>O plano foi alterado. A próxima implantação corrige estas falhas:</translation>
+    </message>
+    <message>
+        <source>%1 was missing, so another signing key was created. Back it up, or restore the earlier one and renew again, which spares the clients an import.</source>
+        <translation>%1 estava faltando, por isso outra chave de assinatura foi criada. Faça backup dela, ou restaure a anterior e renove de novo, o que poupa os clientes de uma importação.</translation>
+    </message>
+    <message>
+        <source>These bundles have another key or signer than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept key-change. Otherwise, create the bundles again with the cluster&apos;s keystore and signing key.</source>
+        <translation>Estes bundles têm uma chave ou um assinante diferente dos arquivos ou dos bundles anteriores de: %1. Se for essa a intenção, peça aos administradores deles que instalem com --accept key-change. Caso contrário, crie os bundles de novo com o keystore e a chave de assinatura do cluster.</translation>
+    </message>
+    <message>
+        <source>The key pair and the passwords that the cluster has never had are created first.</source>
+        <translation>O par de chaves e as senhas que o cluster nunca teve são criados primeiro.</translation>
+    </message>
+    <message>
+        <source>The connection to MySQL is never encrypted. Connector/J 8 encrypts it.</source>
+        <translation>A conexão com o MySQL nunca é criptografada. O Connector/J 8 a criptografa.</translation>
+    </message>
+    <message>
+        <source>Correcting all of this needs one full stop. To enter the values in the plan file, run `das-setup check --make-safe`.</source>
+        <translation>Corrigir tudo isso exige uma única parada total. Para inserir os valores no arquivo do plano, execute `das-setup check --make-safe`.</translation>
     </message>
 </context>
 <context>

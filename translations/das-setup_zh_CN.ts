@@ -11544,10 +11544,6 @@
         <translation>这些节点包的管理员密码与以下节点的文件或以前的节点包不同：%1。如果是有意为之，请告知其管理员使用 --accept password-change 安装。否则，请用集群的密码重新创建节点包。</translation>
     </message>
     <message>
-        <source>These bundles have another key than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept key-change. Otherwise, create the bundles again with the cluster&apos;s keystore.</source>
-        <translation>这些节点包的密钥与以下节点的文件或以前的节点包不同：%1。如果是有意为之，请告知其管理员使用 --accept key-change 安装。否则，请用集群的密钥库重新创建节点包。</translation>
-    </message>
-    <message>
         <source>The cluster&apos;s keystore is needed, but is not on this computer. Ask whoever has created it for the file and its password, and copy it to %1. With access over SSH, `das-setup keys --from-nodes` fetches both</source>
         <translation>需要集群的密钥库，但它不在此计算机上。请向其创建者索取该文件及其密码，并将文件复制到 %1。如果可以通过 SSH 访问，`das-setup keys --from-nodes` 可获取两者</translation>
     </message>
@@ -13287,10 +13283,6 @@
         <translation>通过 SSH 从节点获取密钥库、其密码和集群密码，并保存在方案旁边</translation>
     </message>
     <message>
-        <source>The plan was changed. Its next deployment ends this:</source>
-        <translation>方案已更改。下次部署将解决以下问题：</translation>
-    </message>
-    <message>
         <source>First enters in the plan the safe values that an older or imported cluster lacks</source>
         <translation>先将较旧或导入的集群所缺少的安全值填入方案</translation>
     </message>
@@ -13475,16 +13467,8 @@
         <translation>节点使用的是 WSO2 公开的密钥。</translation>
     </message>
     <message>
-        <source>The connection to MySQL is never encrypted.</source>
-        <translation>与 MySQL 的连接从不加密。</translation>
-    </message>
-    <message>
         <source>The cluster lacks safe values that a new one has</source>
         <translation>该集群缺少新集群所具有的安全值</translation>
-    </message>
-    <message>
-        <source>One full stop takes all of them. To enter them in the plan file, run `das-setup check --make-safe`.</source>
-        <translation>一次全部停止即可应用所有这些值。要将其填入方案文件，请运行 `das-setup check --make-safe`。</translation>
     </message>
     <message>
         <source>Take all safe values</source>
@@ -13517,6 +13501,34 @@
     <message>
         <source>Enter the cluster password</source>
         <translation>请输入集群密码</translation>
+    </message>
+    <message>
+        <source>The password with which the nodes sign in to each other</source>
+        <translation>节点之间相互登录所用的密码</translation>
+    </message>
+    <message>
+        <source>The plan was changed. Its next deployment corrects these faults:</source>
+        <translation>方案已更改。下次部署将解决以下问题：</translation>
+    </message>
+    <message>
+        <source>%1 was missing, so another signing key was created. Back it up, or restore the earlier one and renew again, which spares the clients an import.</source>
+        <translation>缺少 %1，因此创建了另一个签名密钥。请备份它；或者恢复以前的签名密钥并再次续期，这样客户端就无需导入。</translation>
+    </message>
+    <message>
+        <source>These bundles have another key or signer than the files or the earlier bundles of: %1. If you intend that, tell their administrators to install with --accept key-change. Otherwise, create the bundles again with the cluster&apos;s keystore and signing key.</source>
+        <translation>这些节点包的密钥或签发者与以下节点的文件或以前的节点包不同：%1。如果是有意为之，请告知其管理员使用 --accept key-change 安装。否则，请用集群的密钥库和签名密钥重新创建节点包。</translation>
+    </message>
+    <message>
+        <source>The key pair and the passwords that the cluster has never had are created first.</source>
+        <translation>将先创建密钥对以及集群从未有过的密码。</translation>
+    </message>
+    <message>
+        <source>The connection to MySQL is never encrypted. Connector/J 8 encrypts it.</source>
+        <translation>与 MySQL 的连接从不加密。Connector/J 8 会对其加密。</translation>
+    </message>
+    <message>
+        <source>Correcting all of this needs one full stop. To enter the values in the plan file, run `das-setup check --make-safe`.</source>
+        <translation>解决所有这些问题只需一次全部停止。要将这些值填入方案文件，请运行 `das-setup check --make-safe`。</translation>
     </message>
 </context>
 <context>

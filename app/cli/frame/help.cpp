@@ -79,7 +79,9 @@ QList<HelpRow> environmentVariableRows()
             {QString::fromLatin1(kAdminPasswordVariable),
              Text::tr("The password of the product's administrator")},
             {QString::fromLatin1(kKeystorePasswordVariable),
-             Text::tr("The password of the cluster's keystore")}};
+             Text::tr("The password of the cluster's keystore")},
+            {QString::fromLatin1(kClusterPasswordVariable),
+             Text::tr("The password with which the nodes sign in to each other")}};
 }
 
 QList<HelpRow> exitCodeRows()

@@ -35,7 +35,8 @@ Result<> takeSafeValues(const DeploymentInput &input, const CommandContext &cont
         plan = findMissingSafeValues(plan, files).safePlan;
     };
     return updatePlanFile(input.planFile, takeValues).transform([&] {
-        context.printMessage(Text::tr("The plan was changed. Its next deployment ends this:"));
+        context.printMessage(
+            Text::tr("The plan was changed. Its next deployment corrects these faults:"));
         for (const QString &fault : faults)
             context.printMessage(u"  "_s + fault);
     });

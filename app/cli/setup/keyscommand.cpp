@@ -79,8 +79,13 @@ void printKeystoreOutcome(const ClusterPlan &planBefore, const KeyPair &keyPair,
 }
 
 void printRenewalResult(const std::optional<ServerCertificate> &previousCertificate,
-                        const KeyPair &keyPair, const CommandContext &context)
+                        bool hadSigningKey, const KeyPair &keyPair, const CommandContext &context)
 {
+    if (!hadSigningKey && keyPair.certificate.isIssuedBySigningKey())
+        context.printMessage(
+            Text::tr("%1 was missing, so another signing key was created. Back it up, or restore "
+                     "the earlier one and renew again, which spares the clients an import.")
+                .arg(signingKeyPathForKeystore(keyPair.keystore)));
     context.printMessage(
         Text::tr("Renewed the certificate. The key is the same, so Secure Vault keeps working."));
     context.printMessage(
@@ -146,6 +151,8 @@ void runKeys(CommandContext &context)
         renewal == CertificateRenewal::Renew
             ? readPlanKeystore(input->plan, *password).value_or(PlanKeystore()).certificateToTrust()
             : std::nullopt;
+    const bool hadSigningKey =
+        QFileInfo::exists(signingKeyPathForKeystore(input->plan.security.keystore));
     const Result<KeyPair> keyPair = ensureKeyPairInPlanFile(*input, *password, renewal);
     if (!keyPair)
         return context.reportError(ExitFailure, keyPair.error());
@@ -156,7 +163,7 @@ void runKeys(CommandContext &context)
     used.newPasswordNames = used.secrets.keys();
     replaceSavedPasswords(used, context);
     if (renewal == CertificateRenewal::Renew)
-        printRenewalResult(previousCertificate, *keyPair, context);
+        printRenewalResult(previousCertificate, hadSigningKey, *keyPair, context);
     printKeyPair(input->plan, *keyPair, context);
 }
 

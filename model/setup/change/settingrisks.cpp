@@ -18,7 +18,8 @@ constexpr QLatin1StringView kSplitClusterText{
 // shared registry; event store, purging; subversion, working copy; time zones, daily sums).
 constexpr RiskRule kRiskRules[]{
     {kKeyRisk, RiskTrigger::FromOwn, RiskScope::Always,
-     "The node loses its own key, and cannot read what was encrypted with it. Publishers must "
+     "The node gets another key or signer. With another key, it cannot read what it has encrypted. "
+     "Publishers must "
      "trust the new certificate before any node restarts."_L1},
     {kKeyRisk, RiskTrigger::AnyChange, RiskScope::HasRun,
      "Passwords that were encrypted with WSO2's default key must be entered again. Publishers must "

@@ -270,9 +270,11 @@ QStringList describeReplacedSecrets(const DeploymentInput &input, const Comparis
                   "install with --accept password-change. Otherwise, create the bundles again with "
                   "the cluster's password.")},
         {kKeyRisk,
-         Text::tr("These bundles have another key than the files or the earlier bundles of: %1. If "
-                  "you intend that, tell their administrators to install with --accept key-change. "
-                  "Otherwise, create the bundles again with the cluster's keystore.")},
+         Text::tr(
+             "These bundles have another key or signer than the files or the earlier bundles of: "
+             "%1. If "
+             "you intend that, tell their administrators to install with --accept key-change. "
+             "Otherwise, create the bundles again with the cluster's keystore and signing key.")},
         {kClusterPasswordRisk,
          Text::tr("These bundles have another cluster password than the files or the earlier "
                   "bundles of: %1. If you intend that, tell their administrators to install with "

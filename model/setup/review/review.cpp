@@ -283,6 +283,9 @@ void addComparison(Review &review, const DeploymentInput &input, const Installat
     if (!history.isEmpty())
         review.lastDeployment = history.last();
     review.passwords = comparison.passwords;
+    if (comparison.needsFirstKeyPair)
+        review.notes.append(Text::tr(
+            "The key pair and the passwords that the cluster has never had are created first."));
     review.risks = risksOfPlan(input.plan);
     QList<ClusterPlan> comparedPlans;
     QStringList changedHomes;

@@ -82,7 +82,8 @@ MissingSafeValues findMissingSafeValues(const ClusterPlan &plan, const PackInspe
     }
     if (needsDriver) {
         chooseConnectorJ8(safe);
-        missing.faults.append(Text::tr("The connection to MySQL is never encrypted."));
+        missing.faults.append(
+            Text::tr("The connection to MySQL is never encrypted. Connector/J 8 encrypts it."));
     }
     return missing;
 }

@@ -118,7 +118,8 @@ void checkSafeValues(const RuleInput &input, Issues &issues)
         return;
     issues.add(kSafeValuesKey, Text::tr("The cluster lacks safe values that a new one has"),
                faults.join(u' ') + u' ' +
-                   Text::tr("One full stop takes all of them. To enter them in the plan file, run "
+                   Text::tr("Correcting all of this needs one full stop. To enter the values in "
+                            "the plan file, run "
                             "`das-setup check --make-safe`."),
                {Text::tr("Take all safe values"), [files = input.packs](ClusterPlan &plan) {
                     plan = findMissingSafeValues(plan, files).safePlan;

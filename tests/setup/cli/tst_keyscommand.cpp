@@ -193,7 +193,9 @@ private slots:
         QVERIFY(QFile::remove(path(u"cluster-signing.key"_s)));
         const CliRun renewal = run(u"keys --renew"_s);
         QVERIFY_EXIT(renewal, ExitDone);
-        QVERIFY2(!renewal.err.contains("also accept this one"), renewal.err.constData());
+        QVERIFY2(!renewal.err.contains("also accept this one") &&
+                     renewal.err.contains("cluster-signing.key was missing"),
+                 renewal.err.constData());
         QVERIFY(fileContent(path(u"cluster-certificate.pem"_s)) != trustedByClients);
         const CliRun refused = run(u"deploy --local --yes"_s);
         QVERIFY2(refused.exitCode == ExitUsage && refused.err.contains("key-change"),

@@ -3,6 +3,7 @@
 #include "cli/frame/cli.h"
 #include "support/keystorefixture.h"
 #include "support/localpair.h"
+#include "support/serverprocess.h"
 #include "support/testmain.h"
 
 #include <QJsonDocument>
@@ -276,6 +277,49 @@ private slots:
         QCOMPARE(unit.count(R"(/bin/sh "/etc/systemd/system/das-node1.ports.sh")"), 3);
         QVERIFY(unit.contains("\nUMask=027\n"));
         QVERIFY_EXIT(shell(u"sh -n node1/das-setup/das-node1.ports.sh"_s), 0);
+        QVERIFY_EXIT(
+            shell(u"grep -x '    install .*ports.sh /etc/systemd/system' node1/START-HERE.txt"_s),
+            0);
+    }
+
+    void publishers_are_asked_to_import_only_for_another_signer_data()
+    {
+        QTest::addColumn<bool>("keepsSigningKey");
+        QTest::newRow("same signing key") << true;
+        QTest::newRow("signing key is lost") << false;
+    }
+
+    void publishers_are_asked_to_import_only_for_another_signer()
+    {
+        QFETCH(const bool, keepsSigningKey);
+        QVERIFY_EXIT(runOnPair(u"bundle --out OUT"_s), ExitDone);
+        if (!keepsSigningKey)
+            QVERIFY(QFile::remove(m_pair->path(u"pair-signing.key"_s)));
+        QVERIFY_EXIT(runOnPair(u"keys --renew"_s), ExitDone);
+        QVERIFY_EXIT(runOnPair(u"bundle --out OUT"_s), ExitDone);
+        const QByteArray update = shell(u"unzip -p out/node1.zip UPDATE.txt"_s).out.simplified();
+        QVERIFY(update.contains("The certificate of the nodes changes"));
+        QCOMPARE(update.contains("trust the new certificate"), !keepsSigningKey);
+    }
+
+    void another_keystore_password_is_no_other_certificate()
+    {
+        DAS_NEEDS_PROGRAM("keytool");
+        QVERIFY_EXIT(runOnPair(u"bundle --out OUT"_s), ExitDone);
+        QVERIFY_EXIT(
+            shell(u"keytool -keypasswd -alias wso2carbon -keystore pair.jks -storepass %1 -new "
+                  u"other-pass; "
+                  "keytool -storepasswd -keystore pair.jks -storepass %1 -new other-pass"_s.arg(
+                      savedSecrets().value(kKeystorePasswordName))),
+            0);
+        qputenv(kKeystorePasswordVariable, "other-pass");
+        const test::CliRun next = runOnPair(u"bundle --out OUT"_s);
+        qunsetenv(kKeystorePasswordVariable);
+        QVERIFY_EXIT(next, ExitDone);
+        const QByteArray update = shell(u"unzip -p out/node1.zip UPDATE.txt"_s).out.simplified();
+        QVERIFY2(update.contains("The keystore password changes") &&
+                     !update.contains("certificate"),
+                 update.constData());
     }
 };
 
