@@ -93,6 +93,7 @@ def compare_drivers(server, sources):
             test_result = world.test_connection(plan_for(server, f'{driver}-{number}', driver, options, product='wso2das-3.1.0'), 'databases')
             server.clear_password_cache()
             must_work = options == DEFAULT_URL_OPTIONS and driver != '5.1.38'  # That driver is too old for MySQL 8.
+            must_work &= (server.name, driver) != ('mysql5', '8.0.33')  # That server lacks TLS 1.2.
             world.print_row(server.title, f'Connector/J {driver}, {title}', test_result,
                             sources.request('open', driver, plan_for(server, f'{driver}-{number}-300', driver, options)),
                             works=True if must_work else None)

@@ -176,12 +176,7 @@ private slots:
         QVERIFY(driver().wizard().goToStep(u"databases"_s));
         m_user->fill(u"mysqlPasswordEdit"_s, u"mistyped"_s);
         driver().waitForDetail(u"Access denied"_s);
-        // A user who must encrypt is refused like a wrong password. If the server offers TLS, as
-        // MariaDB 11.4 and later do by default, a test therefore tries it once with encryption too.
-        const bool offersTls =
-            m_database.rows(u"SELECT @@have_ssl"_s).value(0).value(0) == "YES"_L1;
-        const int countOfOneTest = offersTls ? 2 : 1;
-        QCOMPARE(databaseSignInCount(), countOfOneTest);
+        QCOMPARE(databaseSignInCount(), 1);
 
         m_user->click(u"advancedButton"_s);
         driver().click(u"innoDbCheck"_s);
@@ -197,11 +192,11 @@ private slots:
         });
         visitReview(u"databases"_s, ServiceId::Databases);
         driver().waitForDetail(u"Access denied"_s);
-        QCOMPARE(databaseSignInCount(), countOfOneTest);
+        QCOMPARE(databaseSignInCount(), 1);
 
         m_user->click(u"testConnectionButton"_s);
         waitForTest(ServiceId::Databases);
-        QCOMPARE(databaseSignInCount(), 2 * countOfOneTest);
+        QCOMPARE(databaseSignInCount(), 2);
         m_user->fill(u"mysqlPasswordEdit"_s, u"secret"_s);
         driver().waitForDetail(u"The user can sign in"_s);
     }

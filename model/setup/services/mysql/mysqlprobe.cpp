@@ -200,17 +200,6 @@ void runServerChecks(ProbeRun &run, const ProbeInput &input, const MySqlServer &
     reportResult(run, CheckId::Connections, checkConnectionLimits(input, server));
 }
 
-/// Returns `input` without the default parameter for TLS, if a driver of the nodes ignores it.
-ProbeInput asReadByDrivers(ProbeInput input)
-{
-    QString &options = input.plan.connection().urlOptions;
-    if (leavesTlsToDriver(options) &&
-        std::ranges::any_of(nodeDriverPaths(input),
-                            [](const QString &path) { return identifyJar(path).ignoresSslMode(); }))
-        options = withoutUrlOption(options, u"sslMode"_s);
-    return input;
-}
-
 void testMySql(ProbeRun &run, const ProbeInput &planned)
 {
     const ProbeInput input = asReadByDrivers(planned);

@@ -90,8 +90,9 @@ const QList<KnownDatabaseError<unsigned>> &knownMySqlErrors()
                                   "mysql_native_password for this user")},
         {{2026},
          QT_TRANSLATE_NOOP("das", "Cannot establish an encrypted connection to %2: %3"),
-         QT_TRANSLATE_NOOP("das", "Check the server's certificate and tls_version, or add "
-                                  "useSSL=false to the JDBC URL")},
+         QT_TRANSLATE_NOOP("das",
+                           "Check the server's certificate and tls_version, or replace sslMode "
+                           "with useSSL=false in the JDBC URL")},
         {{1047},
          QT_TRANSLATE_NOOP("das", "%2 is currently not connected to its Galera cluster: %3"),
          QT_TRANSLATE_NOOP("das", "Reconnect it, or enter another server of that cluster")},
@@ -203,7 +204,7 @@ ProbeResult<MySqlGreeting> signInToMySql(ProbeRun &run, const ProbeInput &input,
     const auto handshake = performMySqlHandshake(run, input.plan.connection());
     if (!handshake)
         return std::unexpected(handshake.error());
-    const auto credentials = prepareMySqlSignIn(run, input, *handshake);
+    const auto credentials = prepareMySqlSignIn(run, asReadByDrivers(input), *handshake);
     if (!credentials)
         return std::unexpected(credentials.error());
     if (!session.open(*credentials))

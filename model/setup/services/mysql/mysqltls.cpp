@@ -136,6 +136,16 @@ bool offerOlderDriver(CheckResult &failure, const ProbeInput &server, const MySq
     return true;
 }
 
+ProbeInput asReadByDrivers(ProbeInput input)
+{
+    QString &options = input.plan.connection().urlOptions;
+    if (leavesTlsToDriver(options) &&
+        std::ranges::any_of(nodeDriverPaths(input),
+                            [](const QString &path) { return identifyJar(path).ignoresSslMode(); }))
+        options = withoutUrlOption(options, u"sslMode"_s);
+    return input;
+}
+
 QString withoutPreferredTls(const QString &urlOptions)
 {
     return withoutUrlOption(withoutUrlOption(urlOptions, u"sslMode"_s),

@@ -41,6 +41,9 @@ void offerWorkingEncryption(CheckResult &failure, const ProbeInput &server);
 /// and MySQL is too old for Connector/J 8 (facts: databases, encryption). Returns true if it has.
 bool offerOlderDriver(CheckResult &failure, const ProbeInput &server, const MySqlVersion &version);
 
+/// Returns `input` without the default parameter for TLS, if a driver of the nodes ignores it.
+ProbeInput asReadByDrivers(ProbeInput input);
+
 /// Returns `urlOptions` without the parameters that only Connector/J 8 knows.
 QString withoutPreferredTls(const QString &urlOptions);
 
