@@ -3,6 +3,8 @@ import csv
 import http.client
 import re
 import socket
+import ssl
+import struct
 from typing import TYPE_CHECKING
 
 from checks import TIME_LIMIT, expect
@@ -16,6 +18,37 @@ HAZELCAST_PORT = 4000
 SPARK_PAGES = (8081, 11500)
 # The first bytes of a client of Java's RMI. A server that accepts the client answers with "N".
 RMI_GREETING = b'JRMI\x00\x02\x4b'
+
+
+def sized(text: bytes) -> bytes:
+    return struct.pack('>i', len(text)) + text
+
+
+def thrift_call(method: bytes, *arguments: bytes) -> tuple[bytes, bytes]:
+    """Returns a call with texts as its arguments, and the start of a reply that has an exception in place of a result."""
+    head = sized(method) + bytes(4)
+    fields = b''.join(struct.pack('>bh', 11, number) + sized(text) for number, text in enumerate(arguments, 1))
+    return b'\x80\x01\x00\x01' + head + fields + b'\x00', b'\x80\x01\x00\x02' + head + b'\x0c'
+
+
+# Every server opens the event ports, also if it is no receiver. For each port: a stranger's request, and the start of its refusal.
+EVENT_PORT_REFUSALS = {7711: thrift_call(b'connect', b'admin', b'admin'),
+                       7611: thrift_call(b'findStreamId', b'no-session', b'orders', b'1.0.0'),
+                       9711: (b'\x00' + sized(struct.pack('>ii', 5, 5) + b'adminadmin'), b'\x01'),
+                       9611: (b'\x02' + sized(sized(b'no-session') + bytes(4)), b'\x01')}
+SIGN_IN_PORTS = (7711, 9711)
+
+
+def refuses_a_stranger(host: Host, port: int) -> bool:
+    request, refusal = EVENT_PORT_REFUSALS[port]
+    connection = socket.create_connection((host.address, port), TIME_LIMIT)
+    if port in SIGN_IN_PORTS:
+        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+        context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+        connection = context.wrap_socket(connection)
+    with connection, connection.makefile('rb') as reply:
+        connection.sendall(request)
+        return reply.read(len(refusal)) == refusal
 
 
 def listening_ports(host: Host) -> set[tuple[str, int]]:
@@ -61,6 +94,8 @@ def expect_no_open_server(cluster: Cluster) -> None:
             expect(f'port {port} of {node} is a TCP port', protocol == 'tcp')
             if port in SPARK_PAGES:
                 expect(f'the page of Spark on port {port} refuses another host', page_status(host, port) == http.client.FORBIDDEN)
+            elif port in EVENT_PORT_REFUSALS:
+                expect(f'the event port {port} asks for a password', refuses_a_stranger(host, port))
             elif not is_database_with_key(host, port):
                 reply = reply_to(host, port, RMI_GREETING)
                 expect(f'port {port} closes the connection of another host', not reply, reply)
