@@ -56,7 +56,7 @@ Result<PackListing> listZip(const QString &path)
     PackListing listing{path, true};
     const zip_int64_t count = zip_get_num_entries(zip->get(), 0);
     for (zip_uint64_t i = 0; std::cmp_less(i, count); ++i) {
-        const QString name = QString::fromUtf8(zip_get_name(zip->get(), i, ZIP_FL_ENC_GUESS));
+        const QString name = nameOfEntry(zip->get(), i);
         if (!name.startsWith(index->root) || name == index->root)
             continue;
         zip_stat_t status;

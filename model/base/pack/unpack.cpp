@@ -49,7 +49,7 @@ Result<> unpackEntries(zip_t *archive, const QString &zip, const QString &root,
     for (zip_uint64_t index = 0; std::cmp_less(index, count); ++index) {
         if (isCancelled && isCancelled())
             return fail(Text::tr("Unpacking was cancelled"), zip);
-        const QString name = QString::fromUtf8(zip_get_name(archive, index, ZIP_FL_ENC_GUESS));
+        const QString name = nameOfEntry(archive, index);
         if (!name.startsWith(root))
             continue;
         const QString path = folder + u'/' + name.sliced(root.size());

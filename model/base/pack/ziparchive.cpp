@@ -5,6 +5,7 @@
 
 #include <QFile>
 #include <QFileInfo>
+#include <QMap>
 
 #include <algorithm>
 #include <utility>
@@ -13,24 +14,23 @@ namespace das {
 
 namespace {
 
-/// Returns the zip's folder that contains bin/version.txt, such as "wso2das-3.0.0/". Returns an
-/// empty string if that file is at the top level or the zip is a jar or a node bundle, and
-/// std::nullopt for any other zip.
+/// Returns the zip's shallowest folder with bin/version.txt, such as "wso2das-3.0.0/", or an empty
+/// string for a jar or a node bundle. Returns std::nullopt unless there is exactly one such folder.
 std::optional<QString> findPackRoot(const QHash<QString, zip_uint64_t> &entries)
 {
-    const QString versionFilePath = u"bin/version.txt"_s;
-    if (entries.contains(versionFilePath) || entries.contains(u"META-INF/MANIFEST.MF"_s) ||
+    constexpr QLatin1StringView kVersionFile{"bin/version.txt"};
+    if (entries.contains(kVersionFile) || entries.contains(u"META-INF/MANIFEST.MF"_s) ||
         entries.contains(u"das-setup/node.txt"_s))
         return QString();
-    if (entries.isEmpty())
+    const QString suffix = u'/' + kVersionFile;
+    QMap<qsizetype, QStringList> rootsByDepth;
+    for (auto name = entries.keyBegin(); name != entries.keyEnd(); ++name) {
+        if (name->endsWith(suffix))
+            rootsByDepth[name->count(u'/')].append(name->chopped(kVersionFile.size()));
+    }
+    if (rootsByDepth.isEmpty() || rootsByDepth.first().size() > 1)
         return std::nullopt;
-    const QString firstEntryName = entries.constBegin().key();
-    const QString root = firstEntryName.left(firstEntryName.indexOf(u'/') + 1);
-    const bool isWholeProductInOneFolder =
-        !root.isEmpty() && entries.contains(root + versionFilePath) &&
-        std::ranges::all_of(entries.keyBegin(), entries.keyEnd(),
-                            [&root](const QString &name) { return name.startsWith(root); });
-    return isWholeProductInOneFolder ? std::optional(root) : std::nullopt;
+    return rootsByDepth.first().first();
 }
 
 /// Rejects a damaged zip whose entries claim more compressed bytes than the zip file has.
@@ -77,8 +77,9 @@ Result<QHash<QString, zip_uint64_t>> readEntryIndexesByName(zip_t *archive, cons
     QHash<QString, zip_uint64_t> entries;
     const zip_int64_t count = zip_get_num_entries(archive, 0);
     for (zip_uint64_t index = 0; std::cmp_less(index, count); ++index) {
-        const char *rawEntryName = zip_get_name(archive, index, ZIP_FL_ENC_GUESS);
-        QString name = QString::fromUtf8(rawEntryName);
+        QString name = nameOfEntry(archive, index);
+        if (name.isEmpty()) // The entry "./" is the zip's own folder.
+            continue;
         const bool isFolder = name.endsWith(u'/');
         if (isFolder)
             name.chop(1);
@@ -109,6 +110,13 @@ std::unexpected<Error> damagedPackError(zip_error_t *error, const QString &path)
 {
     return fail(Text::tr("cannot be read: %1; download the pack again").arg(zipErrorText(error)),
                 path);
+}
+
+QString nameOfEntry(zip_t *archive, zip_uint64_t index)
+{
+    QString name = QString::fromUtf8(zip_get_name(archive, index, ZIP_FL_ENC_GUESS));
+    name.replace(u'\\', u'/');
+    return name.startsWith("./"_L1) ? name.sliced(2) : name;
 }
 
 unsigned unixModeOfEntry(zip_t *archive, zip_uint64_t index)
@@ -149,8 +157,10 @@ Result<ZipIndex> buildZipIndex(zip_t *archive, const QString &path)
     if (!root)
         return missingPackRootError(path);
     ZipIndex index{*root, {}};
-    for (const auto &[name, entryIndex] : entries->asKeyValueRange())
-        index.entries.insert(name.sliced(root->size()), entryIndex);
+    for (const auto &[name, entryIndex] : entries->asKeyValueRange()) {
+        if (name.startsWith(*root))
+            index.entries.insert(name.sliced(root->size()), entryIndex);
+    }
     return index;
 }
 

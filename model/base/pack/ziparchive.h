@@ -27,12 +27,16 @@ QString zipErrorText(zip_error_t *error);
 /// `error`.
 std::unexpected<Error> damagedPackError(zip_error_t *error, const QString &path);
 
+/// Returns the entry's name with slashes, also if Windows has written backslashes, and without a
+/// leading "./". The name of a folder ends with a slash.
+QString nameOfEntry(zip_t *archive, zip_uint64_t index);
+
 /// Returns the entry's Unix mode including the file type, or 0 if it was not created on Unix.
 unsigned unixModeOfEntry(zip_t *archive, zip_uint64_t index);
 
 /// Maps the files of a product pack to the entries of its zip.
 struct ZipIndex {
-    /// The common prefix of the entry names, such as "wso2das-3.0.0/". It may be empty.
+    /// The folder of the product, such as "wso2das-3.0.0/". It may be empty.
     QString root;
     /// The entry index of each file, keyed by its path relative to `root`.
     QHash<QString, zip_uint64_t> entries;
