@@ -163,9 +163,22 @@ void moveRowsOneStep(ClusterPlan &plan, const QList<int> &rows, int direction)
 
 QStringList expandCellRange(NodeColumn column, const QString &text)
 {
-    const bool mayBeRangePattern =
-        column == NodeColumn::Address || (isNameOrPathColumn(column) && text.contains(u'['));
-    return mayBeRangePattern ? expandRangePatterns(text).value_or(QStringList()) : QStringList();
+    if (column != NodeColumn::Address && !isNameOrPathColumn(column))
+        return {};
+    QStringList lines = text.split(u'\n');
+    while (!lines.isEmpty() && lines.last().trimmed().isEmpty())
+        lines.removeLast();
+    QStringList values;
+    for (const QString &line : std::as_const(lines)) {
+        const bool isOneCell =
+            line.trimmed().isEmpty() || (column != NodeColumn::Address && !line.contains(u'['));
+        const std::optional<QStringList> cells =
+            isOneCell ? QStringList{line.trimmed()} : expandRangePatterns(line);
+        if (!cells || values.size() + cells->size() > kMaxExpandedValueCount)
+            return {};
+        values += *cells;
+    }
+    return values;
 }
 
 void writeValuesDownColumn(ClusterPlan &plan, const ProductProfile *profile, int firstRow,
