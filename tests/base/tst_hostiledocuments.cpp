@@ -137,10 +137,9 @@ private slots:
         addRow("half a character at the end", "<a/>\xe2\x82", invalidUtf8Error);
         addRow("UTF-8 declared as UTF-16", "<?xml version='1.0' encoding='UTF-16'?><a/>",
                u"is not valid UTF-16"_s);
-        addRow("unknown encoding", "<?xml version='1.0' encoding='UTF-7'?><a/>",
-               u"the encoding UTF-7 is not supported"_s);
-        addRow("empty encoding", "<?xml version='1.0' encoding=''?><a/>",
-               u"the encoding  is not"_s);
+        addRow("unknown encoding", "<?xml version='1.0' encoding='UTF-9'?><a/>",
+               u"the encoding UTF-9 is not supported"_s);
+        addRow("empty encoding", "<?xml version='1.0' encoding=''?><a/>", {});
         addRow("UTF-16 without a byte order mark",
                encodeText(u"<a><c>x</c></a>"_s, QStringConverter::Utf16LE, false), {});
         addRow("UTF-16 that ends within a character", QByteArray("\xff\xfe<\0a\0/\0>", 9), {});

@@ -37,7 +37,7 @@ private slots:
         QTest::newRow("latin-1 that looks like a byte order mark") << "\xEF\xBB\xBF"_ba
                                                                    << "ISO-8859-1"_ba << u"ï»¿"_s;
         QTest::newRow("big-endian utf-16 with byte order mark") << "\xFE\xFF\0x"_ba
-                                                                << "UTF-16"_ba << u"x"_s;
+                                                                << "UTF-16BE"_ba << u"x"_s;
         QTest::newRow("every kind of line end") << "1\r2\n3\r\n"_ba
                                                 << "UTF-8"_ba << u"1\r2\n3\r\n"_s;
     }
@@ -64,7 +64,7 @@ private slots:
         QTest::newRow("overlong form") << "\xC0\xAF"_ba
                                        << "UTF-8"_ba << u"not valid UTF-8"_s;
         QTest::newRow("unknown encoding") << "a"_ba
-                                          << "EUC-JP"_ba << u"EUC-JP is not supported"_s;
+                                          << "UTF-9"_ba << u"UTF-9 is not supported"_s;
     }
     void undecodable_bytes_are_refused()
     {

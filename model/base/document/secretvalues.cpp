@@ -1,5 +1,6 @@
 #include "base/document/secretvalues.h"
 
+#include "base/document/sourcetext.h"
 #include "base/support/recentresults.h"
 
 #include <QList>
@@ -128,7 +129,7 @@ QStringList searchSecretNames(const QByteArray &fileContents)
     static const QRegularExpression commentRegex(
         u"<!--.*?-->|^[ \\t]*#[^\\r\\n]*"_s,
         QRegularExpression::MultilineOption | QRegularExpression::DotMatchesEverythingOption);
-    const QString text = QString::fromUtf8(fileContents).remove(commentRegex);
+    const QString text = textOfFile(fileContents).remove(commentRegex);
     QStringList names;
     for (const QRegularExpression &pattern : secretPatterns()) {
         for (const QRegularExpressionMatch &match : pattern.globalMatch(text)) {

@@ -3,11 +3,11 @@
 #include "base/document/xmlindex.h"
 #include "base/support/text.h"
 
+#include <QRegularExpression>
 #include <QStringConverter>
 #include <QStringList>
 
 #include <algorithm>
-#include <optional>
 
 namespace das {
 
@@ -15,18 +15,8 @@ namespace {
 
 constexpr QChar kByteOrderMark(0xFEFF);
 
-/// Returns the encoding called `name`, or nullopt if Qt does not support it. For UTF-16 and UTF-32,
-/// a byte order mark in `bytes` selects the byte order.
-std::optional<QStringConverter::Encoding> findEncodingByName(const QByteArray &name,
-                                                             const QByteArray &bytes)
-{
-    const auto declaredEncoding = QStringConverter::encodingForName(name.constData());
-    const auto bomEncoding = QStringConverter::encodingForData(bytes);
-    const bool isByteOrderUnspecified =
-        declaredEncoding && (*declaredEncoding == QStringConverter::Utf16 ||
-                             *declaredEncoding == QStringConverter::Utf32);
-    return isByteOrderUnspecified && bomEncoding ? bomEncoding : declaredEncoding;
-}
+constexpr QStringConverter::Flags kDecoderFlags =
+    QStringConverter::Flag::Stateless | QStringConverter::Flag::ConvertInitialBom;
 
 QByteArray encodeText(QStringView text, const QByteArray &encoding)
 {
@@ -36,24 +26,37 @@ QByteArray encodeText(QStringView text, const QByteArray &encoding)
 
 } // namespace
 
+QByteArray encodingOfFile(const QByteArray &bytes)
+{
+    static const QRegularExpression declaration(
+        uR"(^\s*<\?xml[^>]*?\sencoding\s*=\s*["']([^"']+)["'])"_s);
+    if (const auto marked = QStringConverter::encodingForData(bytes))
+        return QStringConverter::nameForEncoding(*marked);
+    const QRegularExpressionMatch match = declaration.match(QString::fromLatin1(bytes.left(1000)));
+    return match.hasMatch() ? match.captured(1).toLatin1() : "UTF-8"_ba;
+}
+
+QString textOfFile(const QByteArray &bytes)
+{
+    QStringDecoder decoder(encodingOfFile(bytes).constData(), kDecoderFlags);
+    return decoder.isValid() ? decoder(bytes) : QString::fromLatin1(bytes);
+}
+
 Result<SourceText> SourceText::decode(const QByteArray &bytes, const QByteArray &encoding,
                                       const QString &file)
 {
-    const auto resolvedEncoding = findEncodingByName(encoding, bytes);
-    if (!resolvedEncoding)
+    QStringDecoder decoder(encoding.constData(), kDecoderFlags);
+    if (!decoder.isValid())
         return fail(Text::tr("the encoding %1 is not supported; save the file as UTF-8")
                         .arg(QString::fromLatin1(encoding)),
                     file);
-    QStringDecoder decoder(*resolvedEncoding, QStringConverter::Flag::Stateless |
-                                                  QStringConverter::Flag::ConvertInitialBom);
     SourceText source;
     source.m_filePath = file;
-    source.m_encoding = QStringConverter::nameForEncoding(*resolvedEncoding);
+    source.m_encoding = encoding;
     source.m_text = decoder(bytes);
-    if (*resolvedEncoding != QStringConverter::Latin1 && source.m_text.startsWith(kByteOrderMark)) {
-        source.m_hasByteOrderMark = true;
+    source.m_hasByteOrderMark = source.m_text.startsWith(kByteOrderMark);
+    if (source.m_hasByteOrderMark)
         source.m_text.remove(0, 1);
-    }
     if (decoder.hasError() || source.bytes() != bytes)
         return fail(Text::tr("is not valid %1; correct the file or its declared encoding")
                         .arg(QString::fromLatin1(encoding)),
@@ -75,8 +78,7 @@ bool SourceText::canEncode(QStringView text) const
 {
     // Qt 6.4's ISO-8859-1 encoder substitutes question marks without reporting an error, so the
     // text is decoded again and compared.
-    QStringDecoder decoder(m_encoding.constData(), QStringConverter::Flag::Stateless |
-                                                       QStringConverter::Flag::ConvertInitialBom);
+    QStringDecoder decoder(m_encoding.constData(), kDecoderFlags);
     return QString(decoder(encodeText(text, m_encoding))) == text;
 }
 

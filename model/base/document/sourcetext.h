@@ -26,6 +26,13 @@ struct TextEdit {
     bool operator==(const TextEdit &) const = default;
 };
 
+/// Returns the encoding that a file names with a byte order mark or an XML declaration, or UTF-8.
+QByteArray encodingOfFile(const QByteArray &bytes);
+
+/// Returns the text of a file for reading, with its byte order mark. Unlike SourceText::decode(),
+/// it accepts any bytes, so that no file escapes the search for passwords.
+QString textOfFile(const QByteArray &bytes);
+
 class XmlIndex;
 
 /// A decoded text file that can be encoded back to exactly the bytes that were read.

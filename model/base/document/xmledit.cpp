@@ -4,9 +4,6 @@
 #include "base/document/xmlvalue.h"
 #include "base/support/text.h"
 
-#include <QRegularExpression>
-#include <QStringConverter>
-
 namespace das {
 
 namespace {
@@ -295,17 +292,7 @@ Result<XmlLocation> parseEditLocation(const SourceText &source, const EditOp &op
 
 Result<SourceText> decodeXml(const QByteArray &bytes, const QString &file)
 {
-    static const QRegularExpression encodingDeclaration(
-        u"^\\s*<\\?xml[^>]*?\\sencoding\\s*=\\s*[\"']([^\"']*)[\"']"_s);
-    const auto bomEncoding = QStringConverter::encodingForData(bytes);
-    const QString startOfFile = QString::fromLatin1(bytes.left(1000));
-    const QRegularExpressionMatch match = encodingDeclaration.match(startOfFile);
-    QByteArray encoding = "UTF-8"_ba;
-    if (bomEncoding)
-        encoding = QStringConverter::nameForEncoding(*bomEncoding);
-    else if (match.hasMatch())
-        encoding = match.captured(1).toLatin1();
-    Result<SourceText> source = SourceText::decode(bytes, encoding, file);
+    Result<SourceText> source = SourceText::decode(bytes, encodingOfFile(bytes), file);
     if (!source)
         return source;
     if (const Result<XmlIndex> index = XmlIndex::build(*source); !index)

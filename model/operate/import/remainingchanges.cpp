@@ -1,6 +1,7 @@
 #include "operate/import/importedhome.h"
 
 #include "base/document/secretvalues.h"
+#include "base/document/sourcetext.h"
 #include "base/support/text.h"
 #include "setup/change/changecalculator.h"
 #include "setup/rules/validate.h"
@@ -14,8 +15,8 @@ namespace {
 /// Returns true if `file` differs in more than its passwords, which an import does not know.
 bool changesMoreThanPasswords(const FileChange &file)
 {
-    return file.isBinary || withPasswordsMasked(QString::fromUtf8(file.before)) !=
-                                withPasswordsMasked(QString::fromUtf8(file.after));
+    return file.isBinary || withPasswordsMasked(textOfFile(file.before)) !=
+                                withPasswordsMasked(textOfFile(file.after));
 }
 
 void reportFileChange(ImportState &state, const ImportedInstallation &home, const FileChange &file)

@@ -1,6 +1,7 @@
 #include "setup/change/peerfiles.h"
 
 #include "base/document/secretvalues.h"
+#include "base/document/sourcetext.h"
 #include "base/pack/applications.h"
 #include "base/pack/drivers.h"
 #include "base/pack/homeinmemory.h"
@@ -175,9 +176,9 @@ bool hasLineMissingFrom(const QByteArray &bytes, const QByteArrayList &others)
         return false;
     QString known;
     for (const QByteArray &other : others)
-        known += withPasswordsMasked(QString::fromLatin1(other));
+        known += withPasswordsMasked(textOfFile(other));
     return std::ranges::any_of(
-        withPasswordsMasked(QString::fromLatin1(bytes)).split(u'\n'),
+        withPasswordsMasked(textOfFile(bytes)).split(u'\n'),
         [&known](const QString &line) { return !known.contains(line.trimmed()); });
 }
 

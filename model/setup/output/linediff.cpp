@@ -1,9 +1,9 @@
 #include "setup/output/linediff.h"
 
 #include "base/document/secretvalues.h"
+#include "base/document/sourcetext.h"
 
 #include <QSet>
-#include <QStringDecoder>
 
 #include <dtl/dtl.hpp>
 
@@ -22,18 +22,9 @@ constexpr int kContextLines = 3;
 // instead of comparing line by line, which would be slow.
 constexpr size_t kMaxDetailedDiffLines = 20000;
 
-/// Decodes a file as UTF-8, or as Latin-1 if that fails. A byte order mark stays in the first line.
-QString decodeForDiff(const QByteArray &bytes)
-{
-    QStringDecoder utf8Decoder(QStringDecoder::Utf8, QStringDecoder::Flag::Stateless |
-                                                         QStringDecoder::Flag::ConvertInitialBom);
-    const QString text = utf8Decoder(bytes);
-    return utf8Decoder.hasError() ? QString::fromLatin1(bytes) : text;
-}
-
 /// A decoded file, split into lines.
 struct DecodedFile {
-    explicit DecodedFile(const QByteArray &bytes) : text(decodeForDiff(bytes))
+    explicit DecodedFile(const QByteArray &bytes) : text(textOfFile(bytes))
     {
         for (qsizetype lineStart = 0; lineStart < text.size();) {
             const qsizetype newlineIndex = text.indexOf(u'\n', lineStart);
