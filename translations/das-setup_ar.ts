@@ -1352,10 +1352,6 @@
         <translation>يتعذر إنشاء اتصال مشفر مع %2: %3</translation>
     </message>
     <message>
-        <source>Check the server&apos;s certificate and tls_version, or add useSSL=false to the JDBC URL</source>
-        <translation>تحقق من شهادة الخادم ومن tls_version، أو أضف useSSL=false إلى عنوان JDBC URL</translation>
-    </message>
-    <message>
         <source>%2 is currently not connected to its Galera cluster: %3</source>
         <translation>%2 غير متصل حاليًا بعنقود Galera الخاص به: %3</translation>
     </message>
@@ -13769,6 +13765,46 @@
     <message>
         <source>Correcting all of this needs one full stop. To enter the values in the plan file, run `das-setup check --make-safe`.</source>
         <translation>تتطلب معالجة كل ذلك إيقافًا كاملًا واحدًا. لإدخال القيم في ملف الخطة شغّل `das-setup check --make-safe`.</translation>
+    </message>
+    <message>
+        <source>The plan has no password %1. Did you mean %2?</source>
+        <translation>لا توجد في الخطة كلمة المرور %1. هل تقصد %2؟</translation>
+    </message>
+    <message>
+        <source>remove the comment</source>
+        <translation>أزل التعليق</translation>
+    </message>
+    <message>
+        <source>remove the comma before %1</source>
+        <translation>أزل الفاصلة التي قبل %1</translation>
+    </message>
+    <message>
+        <source>replace %1 with a straight quotation mark</source>
+        <translation>استبدل %1 بعلامة اقتباس مستقيمة</translation>
+    </message>
+    <message>
+        <source>save the file as UTF-8</source>
+        <translation>احفظ الملف بترميز UTF-8</translation>
+    </message>
+    <message>
+        <source>%1 is written as in SQL</source>
+        <translation>%1 مكتوب بصيغة SQL</translation>
+    </message>
+    <message>
+        <source>A comma does not separate URL parameters</source>
+        <translation>الفاصلة لا تفصل بين معاملات URL</translation>
+    </message>
+    <message>
+        <source>A value contains the invisible character U+%1</source>
+        <translation>تحتوي قيمة على المحرف غير المرئي U+%1</translation>
+    </message>
+    <message>
+        <source>%1 is a program, not the folder of a JDK</source>
+        <translation>%1 برنامج وليس مجلد JDK</translation>
+    </message>
+    <message>
+        <source>Check the server&apos;s certificate and tls_version, or replace sslMode with useSSL=false in the JDBC URL</source>
+        <translation>تحقق من شهادة الخادم ومن tls_version، أو استبدل sslMode بـ useSSL=false في عنوان JDBC URL</translation>
     </message>
 </context>
 <context>

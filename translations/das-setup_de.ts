@@ -1352,10 +1352,6 @@
         <translation>Es kann keine verschlüsselte Verbindung zu %2 hergestellt werden: %3</translation>
     </message>
     <message>
-        <source>Check the server&apos;s certificate and tls_version, or add useSSL=false to the JDBC URL</source>
-        <translation>Prüfen Sie Zertifikat und tls_version des Servers oder fügen Sie der JDBC-URL useSSL=false hinzu</translation>
-    </message>
-    <message>
         <source>%2 is currently not connected to its Galera cluster: %3</source>
         <translation>%2 ist derzeit nicht mit seinem Galera-Cluster verbunden: %3</translation>
     </message>
@@ -13577,6 +13573,46 @@
     <message>
         <source>Correcting all of this needs one full stop. To enter the values in the plan file, run `das-setup check --make-safe`.</source>
         <translation>Um all das zu beheben, ist ein einziger vollständiger Stopp nötig. Um die Werte in die Plandatei einzutragen, führen Sie `das-setup check --make-safe` aus.</translation>
+    </message>
+    <message>
+        <source>The plan has no password %1. Did you mean %2?</source>
+        <translation>Der Plan hat kein Passwort %1. Meinten Sie %2?</translation>
+    </message>
+    <message>
+        <source>remove the comment</source>
+        <translation>entfernen Sie den Kommentar</translation>
+    </message>
+    <message>
+        <source>remove the comma before %1</source>
+        <translation>entfernen Sie das Komma vor %1</translation>
+    </message>
+    <message>
+        <source>replace %1 with a straight quotation mark</source>
+        <translation>ersetzen Sie %1 durch ein gerades Anführungszeichen</translation>
+    </message>
+    <message>
+        <source>save the file as UTF-8</source>
+        <translation>speichern Sie die Datei als UTF-8</translation>
+    </message>
+    <message>
+        <source>%1 is written as in SQL</source>
+        <translation>%1 ist wie in SQL geschrieben</translation>
+    </message>
+    <message>
+        <source>A comma does not separate URL parameters</source>
+        <translation>Ein Komma trennt keine URL-Parameter</translation>
+    </message>
+    <message>
+        <source>A value contains the invisible character U+%1</source>
+        <translation>Ein Wert enthält das unsichtbare Zeichen U+%1</translation>
+    </message>
+    <message>
+        <source>%1 is a program, not the folder of a JDK</source>
+        <translation>%1 ist ein Programm, nicht der Ordner eines JDK</translation>
+    </message>
+    <message>
+        <source>Check the server&apos;s certificate and tls_version, or replace sslMode with useSSL=false in the JDBC URL</source>
+        <translation>Prüfen Sie Zertifikat und tls_version des Servers oder ersetzen Sie in der JDBC-URL sslMode durch useSSL=false</translation>
     </message>
 </context>
 <context>

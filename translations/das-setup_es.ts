@@ -1352,10 +1352,6 @@
         <translation>No se puede establecer una conexión cifrada con %2: %3</translation>
     </message>
     <message>
-        <source>Check the server&apos;s certificate and tls_version, or add useSSL=false to the JDBC URL</source>
-        <translation>Compruebe el certificado del servidor y tls_version, o agregue useSSL=false a la URL JDBC</translation>
-    </message>
-    <message>
         <source>%2 is currently not connected to its Galera cluster: %3</source>
         <translation>%2 no está conectado ahora a su clúster Galera: %3</translation>
     </message>
@@ -13577,6 +13573,46 @@
     <message>
         <source>Correcting all of this needs one full stop. To enter the values in the plan file, run `das-setup check --make-safe`.</source>
         <translation>Corregir todo esto requiere una sola parada total. Para introducir los valores en el archivo del plan, ejecute `das-setup check --make-safe`.</translation>
+    </message>
+    <message>
+        <source>The plan has no password %1. Did you mean %2?</source>
+        <translation>El plan no tiene la contraseña %1. ¿Quiso decir %2?</translation>
+    </message>
+    <message>
+        <source>remove the comment</source>
+        <translation>quite el comentario</translation>
+    </message>
+    <message>
+        <source>remove the comma before %1</source>
+        <translation>quite la coma antes de %1</translation>
+    </message>
+    <message>
+        <source>replace %1 with a straight quotation mark</source>
+        <translation>sustituya %1 por una comilla recta</translation>
+    </message>
+    <message>
+        <source>save the file as UTF-8</source>
+        <translation>guarde el archivo como UTF-8</translation>
+    </message>
+    <message>
+        <source>%1 is written as in SQL</source>
+        <translation>%1 está escrito como en SQL</translation>
+    </message>
+    <message>
+        <source>A comma does not separate URL parameters</source>
+        <translation>Una coma no separa los parámetros de la URL</translation>
+    </message>
+    <message>
+        <source>A value contains the invisible character U+%1</source>
+        <translation>Un valor contiene el carácter invisible U+%1</translation>
+    </message>
+    <message>
+        <source>%1 is a program, not the folder of a JDK</source>
+        <translation>%1 es un programa, no la carpeta de un JDK</translation>
+    </message>
+    <message>
+        <source>Check the server&apos;s certificate and tls_version, or replace sslMode with useSSL=false in the JDBC URL</source>
+        <translation>Compruebe el certificado del servidor y tls_version, o sustituya sslMode por useSSL=false en la URL JDBC</translation>
     </message>
 </context>
 <context>

@@ -1352,10 +1352,6 @@
         <translation>Não é possível estabelecer uma conexão criptografada com %2: %3</translation>
     </message>
     <message>
-        <source>Check the server&apos;s certificate and tls_version, or add useSSL=false to the JDBC URL</source>
-        <translation>Verifique o certificado e o tls_version do servidor ou adicione useSSL=false à URL JDBC</translation>
-    </message>
-    <message>
         <source>%2 is currently not connected to its Galera cluster: %3</source>
         <translation>%2 não está conectado ao seu cluster Galera no momento: %3</translation>
     </message>
@@ -13577,6 +13573,46 @@
     <message>
         <source>Correcting all of this needs one full stop. To enter the values in the plan file, run `das-setup check --make-safe`.</source>
         <translation>Corrigir tudo isso exige uma única parada total. Para inserir os valores no arquivo do plano, execute `das-setup check --make-safe`.</translation>
+    </message>
+    <message>
+        <source>The plan has no password %1. Did you mean %2?</source>
+        <translation>O plano não tem a senha %1. Você quis dizer %2?</translation>
+    </message>
+    <message>
+        <source>remove the comment</source>
+        <translation>remova o comentário</translation>
+    </message>
+    <message>
+        <source>remove the comma before %1</source>
+        <translation>remova a vírgula antes de %1</translation>
+    </message>
+    <message>
+        <source>replace %1 with a straight quotation mark</source>
+        <translation>substitua %1 por aspas retas</translation>
+    </message>
+    <message>
+        <source>save the file as UTF-8</source>
+        <translation>salve o arquivo como UTF-8</translation>
+    </message>
+    <message>
+        <source>%1 is written as in SQL</source>
+        <translation>%1 está escrito como em SQL</translation>
+    </message>
+    <message>
+        <source>A comma does not separate URL parameters</source>
+        <translation>Uma vírgula não separa os parâmetros da URL</translation>
+    </message>
+    <message>
+        <source>A value contains the invisible character U+%1</source>
+        <translation>Um valor contém o caractere invisível U+%1</translation>
+    </message>
+    <message>
+        <source>%1 is a program, not the folder of a JDK</source>
+        <translation>%1 é um programa, não a pasta de um JDK</translation>
+    </message>
+    <message>
+        <source>Check the server&apos;s certificate and tls_version, or replace sslMode with useSSL=false in the JDBC URL</source>
+        <translation>Verifique o certificado e o tls_version do servidor ou substitua sslMode por useSSL=false na URL JDBC</translation>
     </message>
 </context>
 <context>

@@ -1352,10 +1352,6 @@
         <translation>无法与 %2 建立加密连接：%3</translation>
     </message>
     <message>
-        <source>Check the server&apos;s certificate and tls_version, or add useSSL=false to the JDBC URL</source>
-        <translation>请检查服务器的证书和 tls_version，或在 JDBC URL 中添加 useSSL=false</translation>
-    </message>
-    <message>
         <source>%2 is currently not connected to its Galera cluster: %3</source>
         <translation>%2 当前未连接到其 Galera 集群：%3</translation>
     </message>
@@ -13529,6 +13525,46 @@
     <message>
         <source>Correcting all of this needs one full stop. To enter the values in the plan file, run `das-setup check --make-safe`.</source>
         <translation>解决所有这些问题只需一次全部停止。要将这些值填入方案文件，请运行 `das-setup check --make-safe`。</translation>
+    </message>
+    <message>
+        <source>The plan has no password %1. Did you mean %2?</source>
+        <translation>方案中没有密码 %1。您是指 %2 吗？</translation>
+    </message>
+    <message>
+        <source>remove the comment</source>
+        <translation>请删除注释</translation>
+    </message>
+    <message>
+        <source>remove the comma before %1</source>
+        <translation>请删除 %1 前的逗号</translation>
+    </message>
+    <message>
+        <source>replace %1 with a straight quotation mark</source>
+        <translation>请将 %1 替换为直引号</translation>
+    </message>
+    <message>
+        <source>save the file as UTF-8</source>
+        <translation>请将文件保存为 UTF-8</translation>
+    </message>
+    <message>
+        <source>%1 is written as in SQL</source>
+        <translation>%1 是 SQL 中的写法</translation>
+    </message>
+    <message>
+        <source>A comma does not separate URL parameters</source>
+        <translation>逗号不能分隔 URL 参数</translation>
+    </message>
+    <message>
+        <source>A value contains the invisible character U+%1</source>
+        <translation>某个值包含不可见字符 U+%1</translation>
+    </message>
+    <message>
+        <source>%1 is a program, not the folder of a JDK</source>
+        <translation>%1 是程序，而不是 JDK 的文件夹</translation>
+    </message>
+    <message>
+        <source>Check the server&apos;s certificate and tls_version, or replace sslMode with useSSL=false in the JDBC URL</source>
+        <translation>请检查服务器的证书和 tls_version，或在 JDBC URL 中将 sslMode 替换为 useSSL=false</translation>
     </message>
 </context>
 <context>

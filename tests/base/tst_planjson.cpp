@@ -313,11 +313,10 @@ void TestPlanJson::invalid_plan_is_refused_with_its_line_data()
     addRow("text after the end", sampleJson() + "\n{}",
            u"not valid JSON: "_s.prepend(QString::number(sampleJson().count('\n') + 2) + u": "_s));
     addRow("NUL byte", QByteArray("{\n\0}", 4), u"2: not valid JSON: it contains a NUL byte"_s);
-    addRow("not UTF-8", sampleJsonWith("192.0.2.53", "\xff"), u"8: not valid JSON: "_s);
+    addRow("not UTF-8", sampleJsonWith("192.0.2.53", "\xff"),
+           u"8: not valid JSON: save the file as UTF-8"_s);
     addRow("too deep", QByteArray(100, '['), u"1: not valid JSON: nested too deeply"_s);
     addRow("too long", '"' + QByteArray(100 * 1024 * 1024, 'x') + '"', u"1: is longer than 2 MB"_s);
-    addRow("UTF-16", QByteArray("\xff\xfe{\0}\0", 6),
-           u"1: not valid JSON: it contains a NUL byte"_s);
     addRow("too large a number", sampleJsonWith("3306", "1e999"),
            u"9: not valid JSON: Number too big"_s);
     addRow("many zeros after the decimal point",
@@ -332,7 +331,9 @@ void TestPlanJson::invalid_plan_is_refused_with_its_line_data()
     addRow("lone surrogate", sampleJsonWith("192.0.2.53", "\\ud800"), u"8: not valid JSON: "_s);
     addRow("lone surrogate in UTF-8", sampleJsonWith("192.0.2.53", "\xed\xa0\x80"),
            u"8: not valid JSON: "_s);
-    addRow("comment", "// a plan\n" + sampleJson(), u"1: not valid JSON: "_s);
+    addRow("comment", "// a plan\n" + sampleJson(), u"1: not valid JSON: remove the comment"_s);
+    addRow("last comma", "{\"a\": [1,\n]}", u"2: not valid JSON: remove the comma before ]"_s);
+    addRow("curly quotation marks", "{\n\"a\": “b”}", u"2: not valid JSON: replace “ with"_s);
     addRow("extra comma", sampleJsonWith("\"version\": 1,", "\"version\": 1,,"),
            u"3: not valid JSON: "_s);
     addRow("version as a fraction", sampleJsonWith("\"version\": 1,", "\"version\": 1.0,"),

@@ -305,6 +305,12 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.connection().host.clear(); });
     addRow("error mysql.host.invalid connections/main/host",
            [](ClusterPlan &plan) { plan.connection().host = u"jdbc:mysql://db1:3307/regdb"_s; });
+    for (const char *host : {"db1:3306/orders", "mysql://db1", "db1:"})
+        addRow("error mysql.host.invalid connections/main/host",
+               [host](ClusterPlan &plan) { plan.connection().host = QString::fromLatin1(host); });
+    addRow("error mysql.url-options.malformed connections/main/urlOptions", [](ClusterPlan &plan) {
+        plan.connection().urlOptions = u"useSSL=false,characterEncoding=UTF-8"_s;
+    });
     addRow("warning database.host.unused connections/main/host",
            [](ClusterPlan &plan) { plan.connection().url = u"jdbc:mysql://db1/{database}"_s; });
     addRow("error database.url.format connections/main/url",
@@ -544,6 +550,12 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.spark.masterCount = 1; });
     addRow("error spark.codec.unknown spark/compressionCodec",
            [](ClusterPlan &plan) { plan.spark.compressionCodec = u"zstd"_s; });
+    addRow("error text.invisible connections/main/user",
+           [](ClusterPlan &plan) { plan.connection().user = u"wso2\u200b"_s; });
+    addRow("error mysql.user.quoted connections/main/user",
+           [](ClusterPlan &plan) { plan.connection().user = u"'wso2'@'%'"_s; });
+    addRow("error java-home.program cluster/javaHome",
+           [](ClusterPlan &plan) { plan.cluster.javaHome = u"/opt/jdk8/bin/java"_s; });
     addRow("error spark.symbolic-link.not-absolute spark/symbolicLink",
            [](ClusterPlan &plan) { plan.spark.symbolicLink = u"home/link"_s; });
     addRow("error spark.symbolic-link.missing nodes/3/home", [](ClusterPlan &plan) {

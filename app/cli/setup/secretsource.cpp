@@ -1,6 +1,7 @@
 #include "cli/setup/secretsource.h"
 
 #include "base/pack/keystore.h"
+#include "base/plan/closestword.h"
 #include "base/plan/databases.h"
 #include "base/plan/planjson.h"
 #include "base/plan/secretsfile.h"
@@ -84,6 +85,23 @@ Error missingPasswordError(const QString &name)
                 .arg(name, QLatin1StringView(environmentVariable))};
 }
 
+/// Fails if `secrets` has a database password under nearly the name of one that it lacks. That
+/// database would silently get the password of its connection.
+Result<> checkPasswordNames(const Secrets &secrets, const QString &file, const ClusterPlan &plan)
+{
+    constexpr qsizetype kMaxTypingMistakes = 2;
+    const QStringList usedNames = databasePasswordNames(plan) + perDatabasePasswordNames(plan);
+    for (const QString &name : secrets.keys()) {
+        const auto meant = std::ranges::find_if(usedNames, [&](const QString &used) {
+            return !secrets.contains(used) && editDistance(name, used) <= kMaxTypingMistakes;
+        });
+        if (!usedNames.contains(name) && meant != usedNames.end())
+            return fail(Text::tr("The plan has no password %1. Did you mean %2?").arg(name, *meant),
+                        file);
+    }
+    return {};
+}
+
 /// Returns the passwords that the user has passed to the command: those in `secretsFile`, and the
 /// other ones of `names` from the environment.
 Result<Secrets> readPassedSecrets(const QString &secretsFile, const QStringList &names,
@@ -98,6 +116,8 @@ Result<Secrets> readPassedSecrets(const QString &secretsFile, const QStringList 
     const QString connectionKey = u"connections.%1.password"_s.arg(plan.connection().name);
     if (secrets->contains(connectionKey) && !secrets->contains(kDatabasePasswordName))
         secrets->insert(kDatabasePasswordName, secrets->take(connectionKey));
+    if (const Result<> checked = checkPasswordNames(*secrets, secretsFile, plan); !checked)
+        return std::unexpected(checked.error());
     for (const QString &name : names) {
         if (!secrets->contains(name) && context.streams.environment.contains(name))
             secrets->insert(name, context.streams.environment.value(name));

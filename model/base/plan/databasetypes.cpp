@@ -2,6 +2,7 @@
 
 #include "base/plan/clusterplan.h"
 #include "base/plan/databaseurls.h"
+#include "base/plan/hostnames.h"
 #include "base/support/oneline.h"
 #include "base/support/shellquote.h"
 
@@ -427,11 +428,10 @@ QList<DatabaseHost> hostsInFailoverOrder(const DatabaseConnection &connection)
     QList<DatabaseHost> hosts;
     for (const QString &entry : effectiveHost(connection).split(u',')) {
         const QString text = entry.trimmed();
-        // Exactly one colon means "host:port". Several colons indicate an IPv6 address, which is
-        // taken to have no port.
-        const bool hostIncludesPort = text.count(u':') == 1;
-        hosts.append({hostIncludesPort ? text.section(u':', 0, 0) : text,
-                      hostIncludesPort ? text.section(u':', 1).toInt() : connection.port});
+        // Text that cannot be read stays whole, so that the rule for the host refuses it.
+        const auto [name, port] =
+            readHostAndPort(text).value_or(HostAndPort{text, connection.port});
+        hosts.append({name, port});
     }
     return hosts;
 }

@@ -4,6 +4,15 @@
 
 namespace das {
 
+std::optional<HostAndPort> readHostAndPort(QStringView text)
+{
+    const qsizetype colon = text.indexOf(u':');
+    const int port = colon > 0 ? text.sliced(colon + 1).toUShort() : 0;
+    if (port == 0)
+        return std::nullopt;
+    return HostAndPort{.name = text.first(colon).toString(), .port = port};
+}
+
 QSet<QString> loadBalancerNames(const ClusterPlan &plan)
 {
     QSet<QString> names{plan.cluster.loadBalancerHostName.toLower()};

@@ -4,7 +4,18 @@
 
 #include <QSet>
 
+#include <optional>
+
 namespace das {
+
+struct HostAndPort {
+    QString name;
+    int port = 0;
+};
+
+/// Reads "name:port". Returns std::nullopt unless `text` has one colon, with a name before it and
+/// a number from 1 to 65535 after it. The name is not judged.
+std::optional<HostAndPort> readHostAndPort(QStringView text);
 
 /// The port on which the load balancer accepts the HTTPS connections of dashboard users.
 inline constexpr int kPublicHttpsPort = 443;

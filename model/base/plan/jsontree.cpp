@@ -4,6 +4,8 @@
 
 #include <QJsonArray>
 #include <QJsonObject>
+#include <QRegularExpression>
+#include <QStringDecoder>
 
 #include <rapidjson/error/en.h>
 #include <rapidjson/memorystream.h>
@@ -133,6 +135,24 @@ private:
     QString m_errorMessage;
 };
 
+/// Names the mistakes that people make by hand, and leaves the others to RapidJSON. The text is not
+/// quoted, because it can be a password.
+QString describeSyntaxError(const QByteArray &json, const rapidjson::ParseResult &error)
+{
+    static const QRegularExpression curlyQuotationMark(u"[\u2018-\u201f]"_s);
+    const QByteArray before = json.left(qsizetype(error.Offset()));
+    const QByteArray rest = json.mid(before.size());
+    if (rest.startsWith("//") || rest.startsWith("/*") || rest.startsWith('#'))
+        return Text::tr("remove the comment");
+    if (before.trimmed().endsWith(',') && (rest.startsWith('}') || rest.startsWith(']')))
+        return Text::tr("remove the comma before %1").arg(QLatin1Char(rest.front()));
+    const QString line =
+        QString::fromUtf8(json.mid(before.lastIndexOf('\n') + 1)).section(u'\n', 0, 0);
+    if (const QRegularExpressionMatch mark = curlyQuotationMark.match(line); mark.hasMatch())
+        return Text::tr("replace %1 with a straight quotation mark").arg(mark.captured());
+    return QString::fromUtf8(rapidjson::GetParseError_En(error.Code()));
+}
+
 } // namespace
 
 const JsonMember *JsonNode::member(QStringView key) const
@@ -177,15 +197,19 @@ Result<JsonNode> parseJson(const QByteArray &json, const QString &file)
         return fail(Text::tr("is longer than %1 MB, the maximum for a plan")
                         .arg(kMaxJsonDocumentBytes / 1024 / 1024),
                     file, 1);
-    QByteArrayView bytes(json);
-    if (bytes.startsWith("\xEF\xBB\xBF"))
-        bytes = bytes.sliced(3);
+    QStringDecoder decoder(QStringConverter::encodingForData(json).value_or(QStringConverter::Utf8),
+                           QStringDecoder::Flag::Stateless);
+    const QByteArray utf8 = QString(decoder(json)).toUtf8();
+    const QByteArrayView bytes(utf8);
     const auto syntaxError = [bytes, &file](const QString &reason, std::size_t offset) {
         const QByteArrayView bytesBeforeError =
             bytes.first(std::min(qsizetype(offset), bytes.size()));
         return fail(Text::tr("not valid JSON: %1").arg(reason), file,
                     int(bytesBeforeError.count('\n')) + 1);
     };
+    if (decoder.hasError())
+        return syntaxError(Text::tr("save the file as UTF-8"),
+                           std::size_t(qMax(0, utf8.indexOf("\uFFFD"))));
     // RapidJSON treats a NUL byte as the end of the input and would ignore the rest of the file.
     if (const qsizetype nulOffset = bytes.indexOf('\0'); nulOffset >= 0)
         return syntaxError(Text::tr("it contains a NUL byte"), std::size_t(nulOffset));
@@ -197,9 +221,8 @@ Result<JsonNode> parseJson(const QByteArray &json, const QString &file)
         rapidjson::kParseValidateEncodingFlag | rapidjson::kParseNumbersAsStringsFlag;
     const rapidjson::ParseResult result = reader.Parse<kParseFlags>(stream, builder);
     if (result.IsError()) {
-        const QString reason = builder.errorMessage().isEmpty()
-                                   ? QString::fromUtf8(rapidjson::GetParseError_En(result.Code()))
-                                   : builder.errorMessage();
+        const QString reason = builder.errorMessage().isEmpty() ? describeSyntaxError(utf8, result)
+                                                                : builder.errorMessage();
         return syntaxError(reason, result.Offset());
     }
     return builder.takeRoot();

@@ -125,7 +125,7 @@ void checkInvalidDatabaseHost(const ConnectionRuleContext &context)
     if (host.isEmpty() || std::ranges::all_of(hosts, isHostName, &DatabaseHost::name))
         return;
     static const QRegularExpression url(
-        u"\\A(?:jdbc:)?(?:\\w+://)?([A-Za-z0-9.-]+)(?::(\\d{1,5}))?(?:/.*)?\\z"_s);
+        u"\\A(?:jdbc:)?(?:\\w+://)?([A-Za-z0-9.-]+)(?::(\\d{0,5}))?(?:/[^?;]*)?\\z"_s);
     const QRegularExpressionMatch match = url.match(host);
     Fix fix = manualFix(Text::tr("Enter only the host"));
     if (match.hasMatch() && isHostName(match.captured(1))) {
@@ -137,7 +137,8 @@ void checkInvalidDatabaseHost(const ConnectionRuleContext &context)
                 changed.port = port;
         });
     }
-    context.addIssue("host"_L1, Text::tr("\"%1\" is not a valid host").arg(host),
+    context.addIssue("host"_L1,
+                     Text::tr("\"%1\" is not a valid host").arg(withoutUrlPassword(host)),
                      Text::tr("Enter a host name or an IP address, without a port."), fix);
 }
 
@@ -253,6 +254,19 @@ void checkMissingDatabaseUser(const ConnectionRuleContext &context)
                          manualFix(Text::tr("Enter the database user")));
 }
 
+/// Reports a user that was copied from a GRANT, such as 'wso2'@'%'. A bare wso2@server is valid,
+/// because some providers have such names.
+void checkUserIsNoAccount(const ConnectionRuleContext &context)
+{
+    static const QRegularExpression account(uR"(\A(['"`])([^'"`]+)\1(?:@.+)?\z)"_s);
+    const QString user = account.match(context.connection.user).captured(2);
+    if (!user.isEmpty())
+        context.addIssue("user"_L1,
+                         Text::tr("%1 is written as in SQL").arg(context.connection.user), {},
+                         context.fix(Text::tr("Use %1").arg(user),
+                                     [user](DatabaseConnection &changed) { changed.user = user; }));
+}
+
 /// Returns the connection's URL parameters, without the parameters that contain a password.
 ///
 /// SQL Server separates parameters with semicolons, except inside braces, as in "password={a;b}".
@@ -348,9 +362,22 @@ void checkMalformedUrlOptions(const ConnectionRuleContext &context)
     QString options = context.connection.urlOptions;
     options.remove(leadingSeparatorsPattern).replace("&amp;"_L1, "&"_L1);
     static const QRegularExpression keyValuePattern(u"\\A[\\w.]+=[^\\s?#&]*\\z"_s);
+    // Only sessionVariables has a list of assignments as its value.
+    static const QRegularExpression commaBeforeKey(uR"(,(?=[\w.]+=))"_s);
     for (const QString &option : options.trimmed().split(u'&')) {
-        if (isPasswordOption(option) || keyValuePattern.match(option).hasMatch())
+        if (isPasswordOption(option))
             continue;
+        if (keyValuePattern.match(option).hasMatch()) {
+            if (option.contains(commaBeforeKey) && !option.startsWith("sessionVariables="_L1))
+                context.addIssue(
+                    "urlOptions"_L1, Text::tr("A comma does not separate URL parameters"),
+                    Text::tr("Write parameters as key=value, separated by &."),
+                    context.fix(Text::tr("Use a plain &"), [option](DatabaseConnection &changed) {
+                        changed.urlOptions.replace(option,
+                                                   QString(option).replace(commaBeforeKey, u"&"_s));
+                    }));
+            continue;
+        }
         context.addIssue("urlOptions"_L1, Text::tr("\"%1\" is not a URL parameter").arg(option),
                          Text::tr("Write parameters as key=value, separated by &."),
                          manualFix(Text::tr("Correct or remove it")));
@@ -545,6 +572,8 @@ constexpr Rule kConnectionRules[] = {
      kBlocksAll},
     {"mysql.user.missing", Severity::Error, checkEachConnection<checkMissingDatabaseUser>,
      "databases, sign-in", kBlocksAll},
+    {"mysql.user.quoted", Severity::Error, checkEachMySqlConnection<checkUserIsNoAccount>,
+     "databases, sign-in", kBlocksWriting},
     {"mysql.url-options.secret", Severity::Error, checkEachConnection<checkPasswordInUrlOptions>,
      "databases, sign-in", kBlocksAll},
     {"database.url.secret", Severity::Error, checkEachConnection<checkPasswordInJdbcUrls>,

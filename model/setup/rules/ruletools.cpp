@@ -1,5 +1,6 @@
 #include "setup/rules/ruletools.h"
 
+#include "base/plan/hostnames.h"
 #include "base/plan/productfamily.h"
 #include "base/plan/sparklinks.h"
 #include "base/support/oneline.h"
@@ -49,9 +50,12 @@ Fix absolutePathFix(const QString &path,
     if (path.contains(windowsPathPattern))
         return manualFix(
             Text::tr("Enter a path that begins with a slash. Windows hosts are not supported"));
-    if (path.startsWith(u'~'))
+    static const QRegularExpression quotedPathPattern(uR"(\A(["'])/(.*)\1\z)"_s);
+    static const QRegularExpression shellSyntaxPattern(uR"(\A[~"']|\$)"_s);
+    const QString relativePath = QString(path).replace(quotedPathPattern, uR"(\2)"_s);
+    if (relativePath.contains(shellSyntaxPattern))
         return manualFix(Text::tr("Enter the full path"));
-    const QString absolutePath = u'/' + path;
+    const QString absolutePath = u'/' + relativePath;
     return {Text::tr("Use %1").arg(absolutePath),
             [absolutePath, storeAbsolutePath](ClusterPlan &plan) {
                 storeAbsolutePath(plan, absolutePath);
@@ -98,9 +102,8 @@ QString hostFromEndpoint(QStringView endpoint)
 
 bool isEndpoint(QStringView text)
 {
-    const qsizetype colonIndex = text.lastIndexOf(u':');
-    return colonIndex > 0 && isHostName(text.first(colonIndex)) &&
-           isValidPortNumber(text.sliced(colonIndex + 1).toInt());
+    const std::optional<HostAndPort> endpoint = readHostAndPort(text);
+    return endpoint && isHostName(endpoint->name);
 }
 
 bool isValidDatabaseName(QStringView name)

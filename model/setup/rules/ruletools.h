@@ -25,8 +25,8 @@ Fix makeNodeFix(QString label, qsizetype index, std::function<void(NodePlan &)> 
 /// Returns a fix that only instructs the user and cannot be applied automatically.
 Fix manualFix(QString label);
 /// Returns a fix for an issue about a relative `path`. Applying the fix prepends "/" and passes the
-/// result to `storeAbsolutePath`. If the path starts with "~" or is a Windows path, the fix only
-/// asks the user to correct it.
+/// result to `storeAbsolutePath`. An absolute path in quotes loses them. For a path with "~" or a
+/// variable, and for a Windows path, the fix only asks the user to correct it.
 Fix absolutePathFix(const QString &path,
                     const std::function<void(ClusterPlan &, const QString &)> &storeAbsolutePath);
 

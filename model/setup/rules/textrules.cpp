@@ -79,6 +79,46 @@ void checkControlCharacters(const RuleInput &input, Issues &issues)
     });
 }
 
+/// Matches a format character, such as a zero-width space. Some scripts need the two joiners, so
+/// these match only after ASCII or at the start.
+const QRegularExpression &invisibleCharacterPattern()
+{
+    static const QRegularExpression pattern(
+        uR"((?![\x{200c}\x{200d}])\p{Cf}|(?<![^\x00-\x7f])[\x{200c}\x{200d}])"_s);
+    return pattern;
+}
+
+void checkInvisibleCharacters(const RuleInput &input, Issues &issues)
+{
+    forEachTextSetting(input, [&](const QString &planKey, const QString &text) {
+        if (std::ranges::any_of(text, isControlCharacter))
+            return;
+        const QRegularExpressionMatch match = invisibleCharacterPattern().match(text);
+        if (!match.hasMatch())
+            return;
+        const QString number = QString::number(match.captured().toUcs4().first(), 16).toUpper();
+        issues.add(planKey,
+                   Text::tr("A value contains the invisible character U+%1")
+                       .arg(number.rightJustified(4, u'0')),
+                   {}, makeTextEditingFix(Text::tr("Remove it"), planKey, [](QString &textToFix) {
+                       while (textToFix.contains(invisibleCharacterPattern()))
+                           textToFix.remove(invisibleCharacterPattern());
+                   }));
+    });
+}
+
+void checkJavaHomeIsNoProgram(const RuleInput &input, Issues &issues)
+{
+    static const QRegularExpression program(uR"((?<=.)/bin/java\z)"_s);
+    forEachTextSetting(input, [&](const QString &planKey, const QString &text) {
+        if (planKey.endsWith("/javaHome"_L1) && text.contains(program))
+            issues.add(planKey, Text::tr("%1 is a program, not the folder of a JDK").arg(text), {},
+                       makeTextEditingFix(Text::tr("Use %1").arg(QString(text).remove(program)),
+                                          planKey,
+                                          [](QString &textToFix) { textToFix.remove(program); }));
+    });
+}
+
 /// Reports leading or trailing whitespace, which the products do not trim (facts: files, values).
 void checkSurroundingWhitespace(const RuleInput &input, Issues &issues)
 {
@@ -191,6 +231,10 @@ constexpr Rule kTextRules[] = {
     {"text.placeholder", Severity::Error, checkPlaceholdersInValues, "files, values", kBlocksAll},
     {"text.control-character", Severity::Error, checkControlCharacters, "files, values",
      kBlocksAll},
+    {"text.invisible", Severity::Error, checkInvisibleCharacters, "files, values", kBlocksWriting,
+     IssueFlag::ExplainsOthers},
+    {"java-home.program", Severity::Error, checkJavaHomeIsNoProgram, "files, values",
+     kBlocksWriting},
     {"text.blanks", Severity::Error, checkSurroundingWhitespace, "files, values", kBlocksAll},
     {"address.ipv6", Severity::Error, checkIpv6Addresses<false>, "launcher, ipv4", kBlocksAll,
      IssueFlag::ExplainsOthers},

@@ -57,9 +57,12 @@ QString describeMalformedUrl(const QString &url, const DatabaseConnection &conne
     if (!hasFormOfType(url, *type))
         return Text::tr("The JDBC URL does not name a server and a database in the form of %1")
             .arg(type->title);
+    const auto hasValidPort = [](const DatabaseHost &host) {
+        return isValidPortNumber(host.port) && host.name.count(u':') != 1;
+    };
     // The hosts of Connector/J's form [host1:port1,host2:port2] are not parsed.
-    if (url.contains(u'[') || std::ranges::all_of(hostsInFailoverOrder(connectionForUrl(url, {})),
-                                                  isValidPortNumber, &DatabaseHost::port))
+    if (url.contains(u'[') ||
+        std::ranges::all_of(hostsInFailoverOrder(connectionForUrl(url, {})), hasValidPort))
         return {};
     return Text::tr("The port in the JDBC URL is not a number from 1 to 65535");
 }
