@@ -89,7 +89,8 @@ def expect_no_open_server(cluster: Cluster) -> None:
     for node, host in cluster.hosts.items():
         listed = {('tcp', int(rule['port'])) for rule in rules if host.address in rule['to addresses'].split() and rule['why']}
         ports = listening_ports(host)
-        expect(f'{node} listens on these listed ports: {sorted(port for _, port in ports & listed)}', ('tcp', HAZELCAST_PORT) in ports, ports)
+        expect(f'{node} listens on these listed ports: {sorted(port for _, port in ports & listed)}',
+               ('tcp', HAZELCAST_PORT) in ports, ports)
         for protocol, port in sorted(ports - listed):
             expect(f'port {port} of {node} is a TCP port', protocol == 'tcp')
             if port in SPARK_PAGES:
