@@ -182,6 +182,15 @@ void checkDriverIsDownloaded(const RuleInput &input, Issues &issues)
     }
 }
 
+/// If encryption `isOptional`, a driver must either not encrypt, or know all default parameters.
+bool failsWithSslMode(const JarInfo &jar, bool isOptional)
+{
+    if (!isOptional)
+        return jar.ignoresSslMode();
+    return jar.isConnectorJ8OrLater() && !jar.ignoresSslMode() &&
+           jar.version < QVersionNumber(8, 0, 22);
+}
+
 /// Reports a driver that would silently ignore the encryption that a URL asks for. Running the
 /// driver cannot find this, because it would send the password to an unverified server.
 void checkDriverKnowsSslMode(const RuleInput &input, Issues &issues)
@@ -191,13 +200,9 @@ void checkDriverKnowsSslMode(const RuleInput &input, Issues &issues)
         if (!isMySql(*connection.type) || sslMode.isEmpty())
             continue;
         const QList<NodeDriver> drivers = driversOfNodes(input.plan, *connection.type, input.packs);
-        // With the default parameters, a driver must either not encrypt, or know all of them.
         const bool isOptional = leavesTlsToDriver(connection.urlOptions);
         const auto oldDriver = std::ranges::find_if(drivers, [&](const NodeDriver &driver) {
-            const JarInfo jar = input.jar(driver.path);
-            return isOptional ? jar.isConnectorJ8OrLater() && !jar.ignoresSslMode() &&
-                                    jar.version < QVersionNumber(8, 0, 22)
-                              : jar.ignoresSslMode();
+            return failsWithSslMode(input.jar(driver.path), isOptional);
         });
         if (oldDriver == drivers.end() || sslMode.compare("DISABLED"_L1, Qt::CaseInsensitive) == 0)
             continue;
