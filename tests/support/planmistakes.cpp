@@ -305,9 +305,12 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.connection().host.clear(); });
     addRow("error mysql.host.invalid connections/main/host",
            [](ClusterPlan &plan) { plan.connection().host = u"jdbc:mysql://db1:3307/regdb"_s; });
-    for (const char *host : {"db1:3306/orders", "mysql://db1", "db1:"})
-        addRow("error mysql.host.invalid connections/main/host",
-               [host](ClusterPlan &plan) { plan.connection().host = QString::fromLatin1(host); });
+    addRow("error mysql.host.invalid connections/main/host",
+           [](ClusterPlan &plan) { plan.connection().host = u"db1:3306/orders"_s; });
+    addRow("error mysql.host.invalid connections/main/host",
+           [](ClusterPlan &plan) { plan.connection().host = u"mysql://db1"_s; });
+    addRow("error mysql.host.invalid connections/main/host",
+           [](ClusterPlan &plan) { plan.connection().host = u"db1:"_s; });
     addRow("error mysql.url-options.malformed connections/main/urlOptions", [](ClusterPlan &plan) {
         plan.connection().urlOptions = u"useSSL=false,characterEncoding=UTF-8"_s;
     });

@@ -315,7 +315,7 @@ private slots:
         qputenv(kKeystorePasswordVariable, "other-pass");
         const test::CliRun next = runOnPair(u"bundle --out OUT"_s);
         qunsetenv(kKeystorePasswordVariable);
-        QVERIFY_EXIT(next, ExitDone);
+        QVERIFY2(next.exitCode == ExitDone, next.err.constData());
         const QByteArray update = shell(u"unzip -p out/node1.zip UPDATE.txt"_s).out.simplified();
         QVERIFY2(update.contains("The keystore password changes") &&
                      !update.contains("certificate"),

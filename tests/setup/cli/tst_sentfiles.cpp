@@ -124,7 +124,7 @@ with zipfile.ZipFile('sent.zip', 'w') as pack:
         m_pair->plan.databases.users.user = u"um"_s;
         save(u"passwords.json"_s, R"({"databases.user.password": "other"})");
         const test::CliRun run = bundle({u"--secrets"_s, m_pair->path(u"passwords.json"_s)});
-        QVERIFY_EXIT(run, ExitUsage);
+        QCOMPARE(run.exitCode, int(ExitUsage));
         QVERIFY2(run.err.contains("databases.user.password") &&
                      run.err.contains("databases.users.password"),
                  run.err.constData());
