@@ -388,12 +388,8 @@ void TestPasswordLeaks::broken_input_files_do_not_leak_their_passwords()
     }
 }
 
-/// DAS Setup passes the keystore password to keytool in an environment variable. This is safe,
-/// because other users cannot read the variable. PasswordLeakChecker would still report a leak, so
-/// this test does not use it.
 void TestPasswordLeaks::keystore_password_is_in_no_output_and_no_process_list()
 {
-    DAS_NEEDS_PROGRAM("keytool");
     const QByteArray password = "Zr8cNv61Qa5";
     const QString plan = m_leakChecker.inputPath(u"keys.dasplan"_s);
     QVERIFY_OK(writeFile(plan, planToJson(m_plan), kPublicFileMode));
@@ -405,11 +401,9 @@ void TestPasswordLeaks::keystore_password_is_in_no_output_and_no_process_list()
                                                   environment, path(u"cwd"_s), {});
         QVERIFY2(keysRun.exitCode == 0, keysRun.err.constData());
         QVERIFY(!(keysRun.out + keysRun.err + readFile(plan).value()).contains(password));
-        QByteArray commandLines;
+        QVERIFY(QFile::exists(m_leakChecker.inputPath(u"keys.jks"_s)));
         for (const QByteArray &execCall : keysRun.execCalls)
-            commandLines += execCall.left(execCall.indexOf("\"], [")); // Omit the environment.
-        QVERIFY(commandLines.contains("keys"));
-        QVERIFY2(!commandLines.contains(password), commandLines.constData());
+            QVERIFY2(!execCall.contains(password), execCall.constData());
     }
 }
 
