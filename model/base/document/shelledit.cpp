@@ -373,7 +373,7 @@ Result<QList<TextEdit>> verifyShellEdits(const SourceText &source, const EditOp 
 
 Result<SourceText> decodeShell(const QByteArray &bytes, const QString &file)
 {
-    return SourceText::decode(bytes, "UTF-8"_ba, file);
+    return SourceText::decode(bytes, "ISO-8859-1"_ba, file);
 }
 
 Result<QList<TextEdit>> planShellEdit(const SourceText &source, const EditOp &op)
@@ -381,14 +381,20 @@ Result<QList<TextEdit>> planShellEdit(const SourceText &source, const EditOp &op
     if (op.value.contains(u'\n') || op.value.contains(u'\r') || op.value.contains(QChar()))
         return fail(Text::tr("the new value of %1 contains a line break").arg(op.location),
                     source.file());
-    const Result<QList<TextEdit>> edits = planShellEditWithoutVerifying(source, op);
-    return edits && !edits->isEmpty() ? verifyShellEdits(source, op, *edits) : edits;
+    if (!op.value.isValidUtf16())
+        return fail(Text::tr("the encoding %1 does not support a character of the new text")
+                        .arg("UTF-8"_L1),
+                    source.file());
+    EditOp opWithBytes = op;
+    opWithBytes.value = QString::fromLatin1(op.value.toUtf8());
+    const Result<QList<TextEdit>> edits = planShellEditWithoutVerifying(source, opWithBytes);
+    return edits && !edits->isEmpty() ? verifyShellEdits(source, opWithBytes, *edits) : edits;
 }
 
 Result<QString> currentShellValue(const SourceText &source, const EditOp &op)
 {
     const auto settingTextOrEmpty = [](const std::optional<ShellSetting> &setting) {
-        return setting ? setting->value.text : QString();
+        return setting ? QString::fromUtf8(setting->value.text.toLatin1()) : QString();
     };
     if (op.verb != EditVerb::JavaOption)
         return findVariableAssignment(source, op.location).transform(settingTextOrEmpty);

@@ -5,6 +5,8 @@
 namespace das {
 
 /// Decodes a shell script as UTF-8. Fails if the bytes are not valid UTF-8.
+/// Returns a script with one character for each byte. A shell does not decode it either, so its
+/// comments may have any encoding. The functions below read and write values as UTF-8.
 Result<SourceText> decodeShell(const QByteArray &bytes, const QString &file);
 /// Implements planEdit() for shell scripts, which are patched line by line and never fully parsed.
 ///

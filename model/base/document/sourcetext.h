@@ -29,8 +29,8 @@ struct TextEdit {
 /// Returns the encoding that a file names with a byte order mark or an XML declaration, or UTF-8.
 QByteArray encodingOfFile(const QByteArray &bytes);
 
-/// Returns the text of a file for reading, with its byte order mark. Unlike SourceText::decode(),
-/// it accepts any bytes, so that no file escapes the search for passwords.
+/// Returns the text of a file for reading, with its byte order mark. This function never fails, so
+/// that no file escapes the search for passwords: invalid bytes become U+FFFD.
 QString textOfFile(const QByteArray &bytes);
 
 class XmlIndex;

@@ -62,10 +62,21 @@ void verifyJksStoreAndKeyPasswords(const QByteArray &keystore, const QString &pa
             isPrivateKeyPasswordCorrect(keystore, inspection.alias, password);
 }
 
+/// Returns true for a PEM file, and for a certificate in DER. A PKCS12 file also begins with a
+/// sequence, but its first member is a number, and not another sequence.
+bool isCertificateOrKeyFile(const QByteArray &bytes)
+{
+    return bytes.left(4096).contains("-----BEGIN ") ||
+           (bytes.startsWith("\x30\x82") && bytes.mid(4).startsWith('\x30'));
+}
+
 KeystoreInspectionResult inspectKeystore(const QByteArray &keystore, const QString &password,
                                          const QString &alias)
 {
     KeystoreInspectionResult inspection{.isPkcs12 = isPkcs12(keystore), .alias = alias};
+    if (isCertificateOrKeyFile(keystore))
+        return {.problem = Text::tr("The file is a certificate or a key, and not a keystore. Put "
+                                    "both into one with openssl pkcs12 -export")};
     if (!inspection.isPkcs12)
         readKeyEntries(keystore, inspection);
     if (password.isEmpty() || !inspection.problem.isEmpty())

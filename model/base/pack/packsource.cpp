@@ -133,11 +133,18 @@ public:
 
 Result<std::unique_ptr<PackSource>> openFolderPack(const QString &path)
 {
-    if (isPackRoot(path))
-        return std::make_unique<FolderPack>(path);
-    const QStringList folders = QDir(path).entryList(QDir::Dirs | QDir::NoDotAndDotDot);
-    if (folders.size() == 1 && isPackRoot(path + u'/' + folders.first()))
-        return std::make_unique<FolderPack>(path + u'/' + folders.first());
+    // A zip that was made again unpacks into an extra folder, beside which macOS leaves its own.
+    constexpr int kMaxExtraFolders = 2;
+    QString root = path;
+    for (int depth = 0; depth <= kMaxExtraFolders; ++depth) {
+        if (isPackRoot(root))
+            return std::make_unique<FolderPack>(root);
+        QStringList folders = QDir(root).entryList(QDir::Dirs | QDir::NoDotAndDotDot);
+        folders.removeAll("__MACOSX"_L1);
+        if (folders.size() != 1)
+            break;
+        root += u'/' + folders.first();
+    }
     return missingPackRootError(path);
 }
 
