@@ -41,6 +41,9 @@ if(PkgConfig_FOUND)
 endif()
 
 # These libraries are found by their files, because not every system has a CMake or pkg-config file for them.
+find_path(CSV_INCLUDE_DIR csv.h)
+find_library(CSV_LIBRARY csv)
+das_require("libcsv" CSV_INCLUDE_DIR AND CSV_LIBRARY)
 find_path(DTL_INCLUDE_DIR dtl/dtl.hpp)
 das_require("dtl, the diff template library" DTL_INCLUDE_DIR)
 find_path(MUSTACHE_INCLUDE_DIR kainjow/mustache.hpp)

@@ -20,10 +20,11 @@ if [ ! -f "$toolchain/complete" ]; then
     rm -rf "$toolchain" build/portable
     # The list has expat because the linker flags of APR-util 1.6.3 name it, although that package lacks libexpat.so.
     micromamba create --yes --quiet --prefix "$toolchain" --channel conda-forge --file packaging/portable/conda-packages
-    # conda-forge has no suitable builds of dtl, Mustache, the ZooKeeper client and QtKeychain for Qt 6, so copy Debian's. Those
+    # conda-forge has no suitable builds of libcsv, dtl, Mustache, the ZooKeeper client and QtKeychain for Qt 6, so copy Debian's. Those
     # builds work with glibc 2.17.
-    cp -R /usr/include/dtl /usr/include/kainjow /usr/include/zookeeper /usr/include/qt6keychain "$toolchain/include"
-    cp -P /usr/lib/x86_64-linux-gnu/libzookeeper_mt.a /usr/lib/x86_64-linux-gnu/libqt6keychain.so* "$toolchain/lib"
+    cp -R /usr/include/csv.h /usr/include/dtl /usr/include/kainjow /usr/include/zookeeper /usr/include/qt6keychain "$toolchain/include"
+    cp -P /usr/lib/x86_64-linux-gnu/libzookeeper_mt.a /usr/lib/x86_64-linux-gnu/libqt6keychain.so* /usr/lib/x86_64-linux-gnu/libcsv.so* \
+        "$toolchain/lib"
     touch "$toolchain/complete"
 fi
 

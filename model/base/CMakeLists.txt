@@ -25,6 +25,7 @@ das_add_model_library(plan
     databasetypes.cpp
     databaseurls.cpp
     hdfs.cpp
+    hostandport.cpp
     hostnames.cpp
     issue.cpp
     jsontree.cpp
@@ -39,6 +40,7 @@ das_add_model_library(plan
     secrets.cpp
     secretsfile.cpp
     securitysettings.cpp
+    senturls.cpp
     serverlists.cpp
     settingform.cpp
     settings.cpp
@@ -46,7 +48,9 @@ das_add_model_library(plan
     sshvalues.cpp
     storedplan.cpp
     timezones.cpp
+    urlcredentials.cpp
     urloptions.cpp
+    zookeeper.cpp
 )
 target_link_libraries(das_plan PUBLIC das_support)
 if(DAS_SANITIZE MATCHES "undefined")

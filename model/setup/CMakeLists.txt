@@ -88,6 +88,18 @@ das_add_model_library(drawing
 )
 target_link_libraries(das_drawing PUBLIC das_plan das_profile PRIVATE das_support das_document das_resources)
 
+das_add_model_library(input
+    hadoopconfiguration.cpp
+    hadoopsettings.cpp
+    hostrows.cpp
+    noderows.cpp
+    table.cpp
+)
+target_include_directories(das_input SYSTEM PRIVATE ${CSV_INCLUDE_DIR})
+target_link_libraries(das_input
+    PUBLIC das_support das_plan
+    PRIVATE das_document das_rules das_drawing PkgConfig::LIBARCHIVE ${CSV_LIBRARY})
+
 das_add_model_library(prerequisites
     databasesql.cpp
     readiness.cpp

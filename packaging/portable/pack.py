@@ -35,8 +35,8 @@ FONTS = ["DejaVuSans.ttf", "SourceCodePro-Bold.ttf", "SourceCodePro-Regular.ttf"
 # shipped.
 HEADER_ONLY_PACKAGES = ["cli11", "rapidjson"]
 # portable.sh copies libraries from these Debian packages into the toolchain.
-DEBIAN_PACKAGES = {"libdtl-dev": "BSD-3-Clause", "libkainjow-mustache-dev": "BSL-1.0", "libqt6keychain1": "BSD-3-Clause",
-                   "libzookeeper-mt-dev": "Apache-2.0"}
+DEBIAN_PACKAGES = {"libcsv3": "LGPL-2.1-or-later", "libdtl-dev": "BSD-3-Clause", "libkainjow-mustache-dev": "BSL-1.0",
+                   "libqt6keychain1": "BSD-3-Clause", "libzookeeper-mt-dev": "Apache-2.0"}
 # These conda-forge packages have no licence text in the usual place. The values name Debian's packages of the same software.
 DEBIAN_EQUIVALENTS = {"libfreetype6": "libfreetype6", "libgcc": "libgcc-s1", "libsqlite": "libsqlite3-0", "libstdcxx": "libstdc++6",
                       "sqlite": "libsqlite3-0"}

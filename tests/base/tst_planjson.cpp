@@ -248,8 +248,6 @@ void TestPlanJson::invalid_version_2_content_is_refused_data()
     addRow("pool setting with a placeholder", "\"driverJar\"",
            "\"pool\": {\"validationQuery\": \"${x}\"}, \"driverJar\"",
            u"connections/main/pool/validationQuery: must be one line of text without ${"_s);
-    addRow("relative znode", "\"/hbase\"", "\"hbase\"",
-           u"eventStore/znodeParent: \"hbase\" is not valid; use \"/hbase\""_s);
     addRow("empty znode", "\"/hbase\"", "\"\"",
            u"eventStore/znodeParent: \"\" is not valid; use \"/hbase\""_s);
     addRow("unknown connection", "\"connection\": \"main\"", "\"connection\": \"x\"",

@@ -213,7 +213,10 @@ QList<Mistake> mistakes()
                });
     };
     addIpv6Row("connections/main/host", u"2001:db8::5"_s);
-    addIpv6Row("connections/main/host", u"db1, [2001:db8:0:1:2:3:4:5]:3307"_s);
+    addRow("error address.ipv6 connections/main/host", [](ClusterPlan &plan) {
+        plan.connection().host = u"db1, [2001:db8:0:1:2:3:4:5]:3307"_s;
+        plan.connection().urlOptions += u"&socketTimeout=120000"_s;
+    });
     addIpv6Row("connections/main/host", u"::1"_s);
     addRow("error address.ipv6 connections/main/url", [](ClusterPlan &plan) {
         plan.connection().host.clear();
@@ -457,7 +460,17 @@ QList<Mistake> mistakes()
     addRow("error hbase.quorum.empty eventStore/zookeeperQuorum",
            [](ClusterPlan &plan) { plan.eventStore.zookeeperQuorum.clear(); });
     addRow("error hbase.quorum.invalid eventStore/zookeeperQuorum",
-           [](ClusterPlan &plan) { plan.eventStore.zookeeperQuorum[1] += u":2181"_s; });
+           [](ClusterPlan &plan) { plan.eventStore.zookeeperQuorum[1] += u":zk"_s; });
+    addRow("error hbase.quorum.invalid eventStore/zookeeperQuorum", [](ClusterPlan &plan) {
+        plan.eventStore.zookeeperQuorum.last() += u":2181/hbase-unsecure"_s;
+    });
+    addRow("error hbase.znode.not-absolute eventStore/znodeParent",
+           [](ClusterPlan &plan) { plan.eventStore.znodeParent = u"hbase-unsecure"_s; });
+    addRow("error hosts.name.duplicate hosts/HBASE1.example.com", [](ClusterPlan &plan) {
+        plan.hosts.append({.name = u"HBASE1.example.com"_s, .address = u"10.0.0.1"_s});
+    });
+    addRow("error database.url.secret connections/main/host",
+           [](ClusterPlan &plan) { plan.connection().host = u"root:s3cret@db1"_s; });
     addRow("warning hbase.quorum.duplicate eventStore/zookeeperQuorum", [](ClusterPlan &plan) {
         plan.eventStore.zookeeperQuorum[1] = plan.eventStore.zookeeperQuorum[0];
     });

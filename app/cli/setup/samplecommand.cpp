@@ -7,6 +7,7 @@
 #include "base/plan/secretsfile.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/text.h"
+#include "setup/input/hadoopsettings.h"
 #include "setup/output/samplepackzip.h"
 #include "setup/rules/initialplan.h"
 
@@ -36,6 +37,28 @@ void writeSamplePlanAndPack(ClusterPlan plan, const QString &folder, CommandCont
     context.printWrittenPaths({*zipPath, planPath, secretsFilePathForPlan(planPath)});
     context.setPlanFile(planPath);
     context.suggestNextCommand(u"check"_s);
+}
+
+/// Replaces the example of Hadoop in `plan` with the cluster of the site files at `paths`.
+Result<> useHadoopFiles(ClusterPlan &plan, const QStringList &paths, const CommandContext &context)
+{
+    // No address of the example may remain beside the real ones.
+    EventStorePlan store = plan.eventStore;
+    store.zookeeperQuorum.clear();
+    store.hbaseMaster.clear();
+    store.hdfs.clear();
+    const Result<HadoopSettings> settings = HadoopConfiguration::fromPaths(paths).and_then(
+        [&store](const HadoopConfiguration &files) { return readHadoopSettings(files, store); });
+    if (!settings)
+        return std::unexpected(settings.error());
+    plan.eventStore = settings->store;
+    plan.databases.eventStore = {};
+    plan.hosts.clear();
+    if (!settings->hasQuorum)
+        context.printMessage(Text::tr("The files name no ZooKeeper quorum. Add hbase-site.xml."));
+    for (const QString &warning : settings->warnings)
+        context.printMessage(warning);
+    return {};
 }
 
 void runSample(CommandContext &context)
@@ -72,6 +95,10 @@ void runSample(CommandContext &context)
     useDefaultSettings(plan);
     if (const QString clusterName = context.text(u"--name"_s); !clusterName.isEmpty())
         nameNewCluster(plan, clusterName);
+    if (const QStringList paths = context.optionValues(u"--hadoop"_s); !paths.isEmpty()) {
+        if (const Result<> used = useHadoopFiles(plan, paths, context); !used)
+            return context.reportError(ExitUsage, used.error());
+    }
     if (folder.isEmpty())
         return context.printJson(planToJson(plan));
     if (productId != kSamplePackProductId)
@@ -99,7 +126,8 @@ Command sampleCommand()
         Text::tr("It has the same defaults as a new cluster in the window. Replace its addresses "
                  "and hosts with your own."),
         {u"das-setup sample > orders.dasplan"_s,
-         u"das-setup sample --pattern minimum-ha --name orders > orders.dasplan"_s},
+         u"das-setup sample --pattern minimum-ha --name orders > orders.dasplan"_s,
+         u"das-setup sample --hadoop hbase-clientconfig.zip > orders.dasplan"_s},
         {{u"--name"_s, OptionKind::Text,
           Text::tr("The name of the cluster. Its domain and its databases are named after it"),
           u"NAME"_s},
@@ -109,6 +137,9 @@ Command sampleCommand()
          {u"--product"_s, OptionKind::Text,
           Text::tr("A product id. See `das-setup products`. Default: %1").arg(kDefaultProductId),
           u"ID"_s, Completion::oneOf(productIds)},
+         {u"--hadoop"_s, OptionKind::Repeatable,
+          Text::tr("Takes the event store from Hadoop's site files, their folder or their zip"),
+          u"PATH"_s, Completion::file(u"xml"_s)},
          {u"--out"_s, OptionKind::Text,
           Text::tr("Creates a demonstration in this folder instead: a small sample pack of DAS "
                    "3.0.0, and a plan for it"),

@@ -36,6 +36,8 @@ QString commandForFix(SuggestedFix fix)
         return Text::tr("Run `das-setup databases --create --tables`");
     case SuggestedFix::UseInnoDb:
         return Text::tr("Set eventStore/innoDb to true in the plan");
+    case SuggestedFix::UseZnode:
+        return Text::tr("Its key in the plan is eventStore/znodeParent");
     case SuggestedFix::RunSql:
         return Text::tr("`das-setup databases` prints that SQL");
     case SuggestedFix::PrepareThreshold:

@@ -297,9 +297,16 @@ void readHdfsProperties(PackFiles &files, Home &home)
         u"/datasources-configuration/datasources/datasource[name='%1']/definition/configuration/property"_s
             .arg(home.names.hdfsDatasourceName);
     for (const ConfigElement &property :
-         files.xmlDocument(u"datasources/analytics-datasources.xml"_s).findAll(path))
-        home.names.hdfsProperties.insert(property.value(u"/name"_s).text.trimmed(),
-                                         property.value(u"/value"_s).text.trimmed());
+         files.xmlDocument(u"datasources/analytics-datasources.xml"_s).findAll(path)) {
+        const QString name = property.value(u"/name"_s).text.trimmed();
+        const QString value = property.value(u"/value"_s).text.trimmed();
+        if (name != kFileSystemProperty && name != kOldFileSystemProperty) {
+            home.names.hdfsProperties.insert(name, value);
+        } else if (!value.isEmpty()) { // Of the two names, the last one with a value counts.
+            home.names.hdfsProperties.insert(kFileSystemProperty, value);
+            home.names.hdfsUrlProperty = name;
+        }
+    }
 }
 
 } // namespace

@@ -18,6 +18,9 @@
 
 namespace das {
 
+/// The maximum length of any text in a plan.
+inline constexpr int kMaxPlanTextLength = 10'000;
+
 /// A task that a node performs in the cluster, such as receiving events. A node can have several
 /// roles (facts: clustering, roles).
 enum class Role : quint8 { Receiver = 1, Indexer = 2, Analyzer = 4, Dashboard = 8 };
@@ -174,8 +177,9 @@ inline constexpr QLatin1StringView kDefaultZnodeParent{"/hbase"};
 
 struct EventStorePlan {
     EventStoreKind kind = EventStoreKind::HBase;
-    QString hbaseMaster;         ///< The address of the HBase master as "host:port".
-    QStringList zookeeperQuorum; ///< The host names of the ZooKeeper servers, without ports.
+    QString hbaseMaster; ///< The address of the HBase master as "host:port".
+    /// The ZooKeeper servers, each as "host" or "host:port". zooKeeperServers() reads them.
+    QStringList zookeeperQuorum;
     int zookeeperPort = 2181;
     QString znodeParent = kDefaultZnodeParent;
     QString hdfs;       ///< The NameNode URL as "hdfs://host:port". Only DAS 3.0.0 uses HDFS.

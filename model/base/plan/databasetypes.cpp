@@ -2,7 +2,6 @@
 
 #include "base/plan/clusterplan.h"
 #include "base/plan/databaseurls.h"
-#include "base/plan/hostnames.h"
 #include "base/support/oneline.h"
 #include "base/support/shellquote.h"
 
@@ -17,7 +16,7 @@ namespace {
 QString mySqlClientCommand(const DatabaseConnection &connection, const QString &database,
                            const QString &script, bool disablesStrictMode)
 {
-    const DatabaseHost host = hostsInFailoverOrder(connection).first();
+    const HostAndPort host = hostsInFailoverOrder(connection).first();
     return u"mysql %1-h %2 -P %3 -u %4 -p %5< %6\n"_s.arg(
         disablesStrictMode ? u"--init-command=\"SET SESSION sql_mode=''\" "_s : QString(),
         shellQuoted(host.name), QString::number(host.port), shellQuoted(connection.user),
@@ -35,7 +34,7 @@ QString postgreSqlSchemaFromUrlParameters(const DatabaseConnection &connection)
 QString postgreSqlClientCommand(const DatabaseConnection &connection, const QString &database,
                                 const QString &script, bool /*disablesStrictMode*/)
 {
-    const DatabaseHost host = hostsInFailoverOrder(connection).first();
+    const HostAndPort host = hostsInFailoverOrder(connection).first();
     const QString schema =
         database.isEmpty() ? QString() : postgreSqlSchemaFromUrlParameters(connection);
     const QString pgOptionsAssignment =
@@ -51,7 +50,7 @@ QString postgreSqlClientCommand(const DatabaseConnection &connection, const QStr
 QString oracleClientCommand(const DatabaseConnection &connection, const QString &user,
                             const QString &script, bool /*disablesStrictMode*/)
 {
-    const DatabaseHost host = hostsInFailoverOrder(connection).first();
+    const HostAndPort host = hostsInFailoverOrder(connection).first();
     const QString service = connection.service.isEmpty() ? connection.sid : connection.service;
     // Build the address of the database for Oracle's SQL*Plus client. If the plan has only a JDBC
     // URL, use the part after "@", which has the same syntax in JDBC and in SQL*Plus.
@@ -67,7 +66,7 @@ QString oracleClientCommand(const DatabaseConnection &connection, const QString 
 QString sqlServerClientCommand(const DatabaseConnection &connection, const QString &database,
                                const QString &script, bool /*disablesStrictMode*/)
 {
-    const DatabaseHost host = hostsInFailoverOrder(connection).first();
+    const HostAndPort host = hostsInFailoverOrder(connection).first();
     const QString portOrInstance = connection.instance.isEmpty() ? u',' + QString::number(host.port)
                                                                  : u'\\' + connection.instance;
     return u"sqlcmd -b -S %1 -U %2 -d %3 -i %4\n"_s.arg(
@@ -423,16 +422,11 @@ void changeDatabaseType(DatabaseConnection &connection, const DatabaseType &type
     connection.url.clear();
 }
 
-QList<DatabaseHost> hostsInFailoverOrder(const DatabaseConnection &connection)
+QList<HostAndPort> hostsInFailoverOrder(const DatabaseConnection &connection)
 {
-    QList<DatabaseHost> hosts;
-    for (const QString &entry : effectiveHost(connection).split(u',')) {
-        const QString text = entry.trimmed();
-        // Text that cannot be read stays whole, so that the rule for the host refuses it.
-        const auto [name, port] =
-            readHostAndPort(text).value_or(HostAndPort{text, connection.port});
-        hosts.append({name, port});
-    }
+    QList<HostAndPort> hosts;
+    for (const QString &entry : effectiveHost(connection).split(u','))
+        hosts.append(readHost(entry, connection.port));
     return hosts;
 }
 

@@ -4,6 +4,8 @@
 /// Describes the supported database servers (MySQL, PostgreSQL, Oracle and SQL Server), and builds
 /// and parses their JDBC URLs. Plans, the import, SQL scripts and connection tests take the
 /// properties of a server type from the DatabaseType table.
+#include "base/plan/hostandport.h"
+#include "base/plan/urlcredentials.h"
 #include "base/support/literals.h"
 
 #include <QChar>
@@ -40,11 +42,6 @@ struct DatabaseUrl {
     bool operator==(const DatabaseUrl &) const = default;
 };
 
-/// One host and port of a database connection.
-struct DatabaseHost {
-    QString name;
-    int port = 0;
-};
 /// Changes the server type of `connection`. Resets its port, URL parameters and driver class to the
 /// defaults of `type`, and clears its driver jar and JDBC URL.
 void changeDatabaseType(DatabaseConnection &connection, const DatabaseType &type);
@@ -52,7 +49,7 @@ void changeDatabaseType(DatabaseConnection &connection, const DatabaseType &type
 /// empty string if the URL contains no host, as with an alias from Oracle's tnsnames.ora.
 QString effectiveHost(const DatabaseConnection &connection);
 /// Returns the connection's hosts in failover order. The list always has at least one entry.
-QList<DatabaseHost> hostsInFailoverOrder(const DatabaseConnection &connection);
+QList<HostAndPort> hostsInFailoverOrder(const DatabaseConnection &connection);
 
 /// Describes how to create the tables on MySQL in strict mode. A workaround is needed because
 /// WSO2's older SQL scripts contain zero dates (0000-00-00), which strict mode rejects
@@ -206,9 +203,6 @@ struct UrlTemplate {
 /// and the database name is empty.
 std::optional<UrlTemplate> readUrlTemplate(const QString &url);
 
-/// Returns `url` without the password in "user:password@" or in Oracle's "user/password@", and
-/// without the parameters that isPasswordOption() recognizes.
-QString withoutUrlPassword(const QString &url);
 /// Copies keystore passwords and tokens, such as "trustStorePassword=...", from `previousUrl` to
 /// the JDBC `url`, and returns the result. A URL that is generated from the plan has no passwords,
 /// so a node would otherwise lose them.
@@ -216,9 +210,6 @@ QString withoutUrlPassword(const QString &url);
 /// Returns `url` unchanged if it cannot be parsed or has no URL parameters, or if the two URLs are
 /// for different server types.
 QString withKeystorePasswordsCopied(QString url, const QString &previousUrl);
-/// Returns true if the name of the URL parameter `option` ("key=value") indicates a secret, as
-/// "sslpassword" and "accessToken" do.
-bool isPasswordOption(const QString &option);
 /// Returns `name` quoted and escaped as an SQL identifier for the server type.
 QString quotedIdentifier(const DatabaseType &type, const QString &name);
 

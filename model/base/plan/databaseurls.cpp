@@ -9,16 +9,12 @@ namespace das {
 
 namespace {
 
-/// A regular expression for the name of a URL parameter whose value is a secret.
-const QString kSecretParameterName = uR"([\w.-]*(?:password[\w.-]*|passwd|pwd|secret|token) *)"_s;
-
 /// Returns the connection's hosts in URL syntax, such as "db1:3306,db2:3307".
 QString formatHostList(const DatabaseConnection &connection)
 {
     QStringList hosts;
-    for (const DatabaseHost &host : hostsInFailoverOrder(connection))
-        hosts.append((host.name.contains(u':') ? u'[' + host.name + u']' : host.name) + u':' +
-                     QString::number(host.port));
+    for (const HostAndPort &host : hostsInFailoverOrder(connection))
+        hosts.append(host.text());
     return hosts.join(u',');
 }
 
@@ -170,7 +166,7 @@ std::optional<DatabaseUrl> readSqlServerUrl(const QString &url)
 
 QString buildOracleUrl(const DatabaseConnection &connection, const QString & /*user*/)
 {
-    const DatabaseHost host = hostsInFailoverOrder(connection).first();
+    const HostAndPort host = hostsInFailoverOrder(connection).first();
     return u"jdbc:oracle:thin:@%1:%2%3"_s.arg(
         host.name, QString::number(host.port),
         connection.service.isEmpty() ? u':' + connection.sid : u'/' + connection.service);
@@ -178,7 +174,7 @@ QString buildOracleUrl(const DatabaseConnection &connection, const QString & /*u
 
 QString buildSqlServerUrl(const DatabaseConnection &connection, const QString &database)
 {
-    const DatabaseHost host = hostsInFailoverOrder(connection).first();
+    const HostAndPort host = hostsInFailoverOrder(connection).first();
     const QString portOrInstance = connection.instance.isEmpty() ? u':' + QString::number(host.port)
                                                                  : u'\\' + connection.instance;
     const QString options =
@@ -204,7 +200,7 @@ DatabaseConnection connectionForUrl(const QString &url, const DatabaseConnection
         server.type = type;
         server.port = type->port;
     }
-    const QList<DatabaseHost> hosts = hostsInFailoverOrder(server);
+    const QList<HostAndPort> hosts = hostsInFailoverOrder(server);
     server.host = hosts.size() == 1 ? hosts.first().name : effectiveHost(server);
     server.port = hosts.first().port;
     const DatabaseUrl urlComponents = readJdbcUrl(url).value_or(DatabaseUrl());
@@ -285,25 +281,6 @@ std::optional<UrlTemplate> readUrlTemplate(const QString &url)
         match.captured(1)};
 }
 
-QString withoutUrlPassword(const QString &url)
-{
-    // A number after the colon is a port if a path or a parameter follows it.
-    static const QRegularExpression passwordBeforeHost(
-        uR"(://[^/@:\[]*\K:(?!\d+(?:,[^/@]*)?/|\d+;\w+=)(?:[^/]*|[^?;]*)@|)"
-        uR"(\Ajdbc:oracle:\w+:[^/@]*\K/.*@)"_s);
-    // DB2 starts its parameters with a colon, and SQL Server quotes a value with braces.
-    static const QRegularExpression parameter(uR"((?<=[?&;:]) *)"_s + kSecretParameterName +
-                                                  uR"(=(?:\{(?:[^}]|\}\})*\}|[^&;])*[&;]?)"_s,
-                                              QRegularExpression::CaseInsensitiveOption);
-    // MySQL's host lists have the forms (host=a)(password=b) and (host=a,password=b).
-    static const QRegularExpression hostProperty(
-        uR"(\(%1=[^(),]*\)|(?<=\()%1=[^(),]*,|,%1=[^(),]*(?=[,)]))"_s.arg(kSecretParameterName),
-        QRegularExpression::CaseInsensitiveOption);
-    static const QRegularExpression trailingSeparator(u"[?&;:]\\z"_s);
-    QString result = QString(url).replace(passwordBeforeHost, u"@"_s).remove(hostProperty);
-    return result.contains(parameter) ? result.remove(parameter).remove(trailingSeparator) : result;
-}
-
 QString withKeystorePasswordsCopied(QString url, const QString &previousUrl)
 {
     static const QRegularExpression parameterPattern(
@@ -326,13 +303,6 @@ bool isEmbeddedUrl(const QString &url)
     static const QRegularExpression shareableH2UrlPattern(
         u"(?i)\\Ajdbc:h2:(tcp:|ssl:|(file:)?/.*;\\s*AUTO_SERVER=TRUE)"_s);
     return url.startsWith("jdbc:h2:"_L1) && !shareableH2UrlPattern.match(url).hasMatch();
-}
-
-bool isPasswordOption(const QString &option)
-{
-    static const QRegularExpression name(QRegularExpression::anchoredPattern(kSecretParameterName),
-                                         QRegularExpression::CaseInsensitiveOption);
-    return option.section(u'=', 0, 0).trimmed().contains(name);
 }
 
 } // namespace das

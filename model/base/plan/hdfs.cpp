@@ -43,14 +43,12 @@ QString hdfsFileSystemUrl(const EventStorePlan &store)
 
 QStringList nameNodesIn(const HadoopProperties &properties)
 {
-    const QString nameservice = nameserviceOf(properties.value(u"fs.default.name"_s));
+    const QString nameservice = nameserviceOf(properties.value(kFileSystemProperty));
     QStringList nameNodes;
     for (const QString &id :
          properties.value(nameNodeIdsProperty(nameservice)).split(u',', Qt::SkipEmptyParts)) {
         const QString address = properties.value(nameNodeAddressProperty(nameservice, id));
-        nameNodes.append(address.contains(u':')
-                             ? address
-                             : address + u':' + QString::number(kDefaultNameNodePort));
+        nameNodes.append(readHost(address, kDefaultNameNodePort).text());
     }
     return nameNodes;
 }
@@ -61,7 +59,7 @@ HadoopProperties missingNameNodeProperties(const EventStorePlan &store,
     const QString nameservice = nameserviceOf(hdfsFileSystemUrl(store));
     if (store.nameNodes.isEmpty() ||
         (nameNodesIn(current) == store.nameNodes &&
-         nameserviceOf(current.value(u"fs.default.name"_s)) == nameservice))
+         nameserviceOf(current.value(kFileSystemProperty)) == nameservice))
         return {};
     HadoopProperties properties{
         {u"dfs.nameservices"_s, nameservice},

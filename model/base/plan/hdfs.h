@@ -16,14 +16,18 @@ inline constexpr int kDefaultNameNodePort = 8020;
 /// the client.
 inline constexpr QLatin1StringView kDefaultNameserviceUrl{"hdfs://mycluster"};
 
-/// The properties of a Hadoop datasource, by name.
+/// The name of the property with the URL of the file system, and its name before Hadoop 2.
+inline constexpr QLatin1StringView kFileSystemProperty{"fs.defaultFS"};
+inline constexpr QLatin1StringView kOldFileSystemProperty{"fs.default.name"};
+
+/// The properties of a Hadoop datasource, by name. The file system is under kFileSystemProperty.
 using HadoopProperties = QMap<QString, QString>;
 
 /// Returns the URL of each NameNode. Without EventStorePlan::nameNodes, that is the plan's HDFS URL
 /// alone, which may be empty or lack a port.
 QList<QUrl> nameNodeUrls(const EventStorePlan &store);
 
-/// Returns the value of fs.default.name. With several NameNodes it names their nameservice, which
+/// Returns the URL of the file system. With several NameNodes it names their nameservice, which
 /// is "mycluster" unless the plan's HDFS URL has a name without a port.
 QString hdfsFileSystemUrl(const EventStorePlan &store);
 

@@ -2,15 +2,21 @@
 
 #include <QHash>
 
+#include <algorithm>
+
 namespace das {
 
-std::optional<HostAndPort> readHostAndPort(QStringView text)
+qsizetype indexOfHost(const QList<HostEntry> &hosts, const HostName &name)
 {
-    const qsizetype colon = text.indexOf(u':');
-    const int port = colon > 0 ? text.sliced(colon + 1).toUShort() : 0;
-    if (port == 0)
-        return std::nullopt;
-    return HostAndPort{.name = text.first(colon).toString(), .port = port};
+    const auto found =
+        std::ranges::find_if(hosts, [&name](const HostEntry &host) { return name == host.name; });
+    return found == hosts.end() ? -1 : found - hosts.begin();
+}
+
+QString listedAddressOrName(const ClusterPlan &plan, const QString &name)
+{
+    const qsizetype index = indexOfHost(plan.hosts, name);
+    return index < 0 ? name : plan.hosts[index].address;
 }
 
 QSet<QString> loadBalancerNames(const ClusterPlan &plan)

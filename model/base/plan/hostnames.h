@@ -4,18 +4,7 @@
 
 #include <QSet>
 
-#include <optional>
-
 namespace das {
-
-struct HostAndPort {
-    QString name;
-    int port = 0;
-};
-
-/// Reads "name:port". Returns std::nullopt unless `text` has one colon, with a name before it and
-/// a number from 1 to 65535 after it. The name is not judged.
-std::optional<HostAndPort> readHostAndPort(QStringView text);
 
 /// The port on which the load balancer accepts the HTTPS connections of dashboard users.
 inline constexpr int kPublicHttpsPort = 443;
@@ -25,5 +14,10 @@ inline constexpr int kPublicHttpsPort = 443;
 ///
 /// Callers must never map these names to the IP address of a node (facts: clients, public name).
 QSet<QString> loadBalancerNames(const ClusterPlan &plan);
+
+/// Returns the index of the first entry for `name` in the plan's table of hosts, or -1.
+qsizetype indexOfHost(const QList<HostEntry> &hosts, const HostName &name);
+/// Returns the address that the plan's table of hosts has for `name`, or else `name` itself.
+QString listedAddressOrName(const ClusterPlan &plan, const QString &name);
 
 } // namespace das

@@ -5,6 +5,7 @@
 #include "base/plan/planmigration.h"
 #include "base/plan/pooloptions.h"
 #include "base/plan/settings.h"
+#include "base/plan/zookeeper.h"
 #include "base/support/log.h"
 #include "base/support/text.h"
 
@@ -245,6 +246,9 @@ private:
     {
         if (node.kind != JsonNode::Kind::Text)
             recordKeyError(key, node, Text::tr("must be text in quotes"));
+        else if (node.text.size() > kMaxPlanTextLength)
+            recordKeyError(key, node,
+                           Text::tr("has more than %L1 characters").arg(kMaxPlanTextLength));
         return node.text;
     }
     int readNumber(const QString &key, const JsonNode &node)
@@ -269,14 +273,9 @@ private:
     }
     QVariant readPoolOption(const JsonMember &member)
     {
-        // The server would replace ${name} with a system property (facts: files, values).
-        static const QRegularExpression invalidText(uR"(\A\s*\z|\p{C}|\$\{)"_s);
         const QVariant option = value(member.key, poolOptionPrototypes()[member.key]);
-        if (member.key == "maxActive"_L1 && option.toInt() < 1)
-            recordKeyError(member.key, member.value, Text::tr("is out of range"));
-        else if (option.toString().contains(invalidText))
-            recordKeyError(member.key, member.value,
-                           Text::tr("must be one line of text without ${"));
+        if (const QString problem = findPoolOptionProblem(member.key, option); !problem.isEmpty())
+            recordKeyError(member.key, member.value, problem);
         return option;
     }
     /// Refuses an unknown name, because the server would silently ignore it.
@@ -398,6 +397,18 @@ void forgetRepeatedOrigins(QList<NodePlan> &nodes)
     }
 }
 
+/// Accepts a quorum that ends in a znode, unless the plan names another one. In the file of an
+/// imported node, such a path is a prefix of HBase's znode, so it is left to the rules.
+void acceptZnodeInQuorum(ClusterPlan &plan)
+{
+    EventStorePlan &store = plan.eventStore;
+    EventStorePlan separated = store;
+    separateZnodeFromQuorum(separated);
+    if ((store.znodeParent == kDefaultZnodeParent || store.znodeParent == separated.znodeParent) &&
+        std::ranges::none_of(plan.nodes, &NodePlan::wasImported))
+        store = separated;
+}
+
 } // namespace
 
 Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file, PlanOrigin origin)
@@ -413,6 +424,7 @@ Result<ClusterPlan> planFromJson(const QByteArray &json, const QString &file, Pl
     visitPlanSection(root, plan);
     checkConnectionReferences(errorRecorder, *tree, plan);
     forgetRepeatedOrigins(plan.nodes);
+    acceptZnodeInQuorum(plan);
     plan.unknownKeys = root.unknownKeys();
     if (errorRecorder.error())
         return std::unexpected(*errorRecorder.error());

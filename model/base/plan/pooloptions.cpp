@@ -1,5 +1,9 @@
 #include "base/plan/pooloptions.h"
 
+#include "base/support/text.h"
+
+#include <QRegularExpression>
+
 namespace das {
 
 const QVariantMap &poolOptionPrototypes()
@@ -21,6 +25,34 @@ const QVariantMap &poolOptionPrototypes()
         return options;
     }();
     return prototypes;
+}
+
+QString findPoolOptionProblem(const QString &name, const QVariant &value)
+{
+    // The server would replace ${name} with a system property (facts: files, values).
+    static const QRegularExpression invalidText(uR"(\A\s*\z|\p{C}|\$\{)"_s);
+    if (name == "maxActive"_L1 && value.toInt() < 1)
+        return Text::tr("is out of range");
+    return value.toString().contains(invalidText) ? Text::tr("must be one line of text without ${")
+                                                  : QString();
+}
+
+Result<QVariantMap> poolOptionsFromText(const QString &text)
+{
+    static const QRegularExpression commaBeforeName(uR"(,(?=\s*\w+\s*=|\s*\z))"_s);
+    QVariantMap options;
+    for (const QString &assignment : text.trimmed().split(commaBeforeName, Qt::SkipEmptyParts)) {
+        const QString name = assignment.section(u'=', 0, 0).trimmed();
+        const QString valueText = assignment.section(u'=', 1).trimmed();
+        if (!poolOptionPrototypes().contains(name))
+            return fail(Text::tr("\"%1\" is not a pool setting.").arg(name));
+        QVariant value = valueText;
+        if (!value.convert(poolOptionPrototypes()[name].metaType()) ||
+            value.toString() != valueText || !findPoolOptionProblem(name, value).isEmpty())
+            return fail(Text::tr("The value \"%1\" of %2 is not valid.").arg(valueText, name));
+        options.insert(name, value);
+    }
+    return options;
 }
 
 int connectionsPerPool(const DatabaseConnection &connection)

@@ -129,6 +129,9 @@ constexpr Setting kConnectionSettings[]{
      .defaultValue = defaultDriverClass,
      .scope = Cluster,
      .meaning = "the JDBC driver's class. For MySQL, the default is `com.mysql.jdbc.Driver`",
+     .label = QT_TRANSLATE_NOOP("das", "Driver class"),
+     .help =
+         QT_TRANSLATE_NOOP("das", "Sets driverClassName in every datasource of this connection."),
      .title = QT_TRANSLATE_NOOP("das", "JDBC driver class")},
     {.key = "driverJar"_L1,
      .accessor = kStructMemberAccessor<&DatabaseConnection::driverJar>,
@@ -145,7 +148,9 @@ constexpr Setting kConnectionSettings[]{
      .meaning = "[pool settings](../facts/databases.md#pool-settings) for all datasources of this "
                 "connection, such as `{ \"maxActive\": 80, \"maxAge\": 600000 }`. They override "
                 "those of DAS Setup",
-     .title = QT_TRANSLATE_NOOP("das", "Pool settings")},
+     .label = QT_TRANSLATE_NOOP("das", "Pool settings"),
+     .help = QT_TRANSLATE_NOOP("das", "Sets these elements in every datasource of this connection. "
+                                      "Enter each as name=value, separated by commas.")},
     {.key = "service"_L1,
      .accessor = kStructMemberAccessor<&DatabaseConnection::service>,
      .presence = OmittedIfDefault,
@@ -254,7 +259,9 @@ constexpr Setting kRegistrySettings[]{
                 "registry](../facts/registry.md#shared-registry), and `replace` deletes it, which "
                 "you must confirm. Without this key, new mounts are `virtual`, and those of an "
                 "imported cluster are kept",
-     .title = QT_TRANSLATE_NOOP("das", "Registry mount")},
+     .label = QT_TRANSLATE_NOOP("das", "Registry mount"),
+     .help = QT_TRANSLATE_NOOP("das", "Decides what happens to the dashboards and settings that a "
+                                      "node has in its local registry.")},
 };
 
 constexpr Setting kEventStoreSettings[]{
@@ -279,14 +286,18 @@ constexpr Setting kEventStoreSettings[]{
      .presence = RequiredForHBaseOrSvn,
      .scope = Cluster,
      .testedBy = kHadoopServices,
-     .meaning = "list of the ZooKeeper hosts",
+     .meaning = "list of the ZooKeeper hosts, each as `HOST` or `HOST:PORT`. The last may end in "
+                "the path of `znodeParent`",
+     .label = QT_TRANSLATE_NOOP("das", "&ZooKeeper quorum"),
+     .help = QT_TRANSLATE_NOOP("das", "Sets hbase.zookeeper.quorum in analytics-datasources.xml. "
+                                      "Separate the hosts with commas. Each may have a port."),
      .title = QT_TRANSLATE_NOOP("das", "ZooKeeper hosts")},
     {.key = "zookeeperPort"_L1,
      .accessor = kStructMemberAccessor<&EventStorePlan::zookeeperPort>,
      .presence = Optional,
      .scope = Cluster,
      .testedBy = kHadoopServices,
-     .meaning = "the port of the ZooKeeper hosts. The default is `2181`",
+     .meaning = "the port of the ZooKeeper hosts that have none. The default is `2181`",
      .label = QT_TRANSLATE_NOOP("das", "P&ort"),
      .help = QT_TRANSLATE_NOOP("das",
                                "The port on all of these hosts, usually 2181. Sets "
@@ -299,7 +310,12 @@ constexpr Setting kEventStoreSettings[]{
      .scope = Cluster,
      .testedBy = kHadoopServices,
      .meaning = "where HBase keeps its state in ZooKeeper. The default is `/hbase`",
-     .form = textWithLeadingSlash("/hbase"),
+     .label = QT_TRANSLATE_NOOP("das", "ZooKeeper path"),
+     .help = QT_TRANSLATE_NOOP("das", "Where HBase keeps its state in ZooKeeper, usually /hbase. "
+                                      "Sets zookeeper.znode.parent in analytics-datasources.xml."),
+     .form = {.kind = Form::Text,
+              .isValidText = [](const QString &text) { return !text.isEmpty(); },
+              .example = "/hbase"},
      .title = QT_TRANSLATE_NOOP("das", "ZooKeeper path of HBase")},
     {.key = "hdfs"_L1,
      .accessor = kStructMemberAccessor<&EventStorePlan::hdfs>,
@@ -407,7 +423,11 @@ constexpr Setting kSyncSettings[]{
      .presence = OmittedIfDefault,
      .scope = ThisComputer,
      .testedBy = ServiceId::Subversion,
-     .meaning = "`true` agrees that the password goes to an `http://` URL without encryption"},
+     .meaning = "`true` agrees that the password goes to an `http://` URL without encryption",
+     .label = QT_TRANSLATE_NOOP("das", "Send the password without encryption"),
+     .help = QT_TRANSLATE_NOOP(
+         "das", "With an http:// URL, anybody on the network can read the password."),
+     .title = ""},
     {.key = "appendTenantId"_L1,
      .accessor = kStructMemberAccessor<&DeploymentSyncPlan::appendTenantId>,
      .presence = RequiredForHBaseOrSvn,

@@ -67,6 +67,8 @@ struct InstalledSettings {
     QString hbaseDatasourceName = u"WSO2_ANALYTICS_RS_DB_HBASE"_s;
     QString hdfsDatasourceName = u"WSO2_ANALYTICS_FS_DB_HDFS"_s;
     HadoopProperties hdfsProperties; ///< The properties of that datasource.
+    /// The name under which that datasource has the URL of the file system.
+    QString hdfsUrlProperty = kOldFileSystemProperty;
     /// The <remoteInstance> element for the shared registry, which is mounted at
     /// /_system/governance.
     RegistryInstanceInfo sharedRegistry;

@@ -83,6 +83,7 @@ void addInstallationVariables(TemplateVariables &variables,
 {
     variables.texts[u"hbase.source"_s] = installedSettings.hbaseDatasourceName;
     variables.texts[u"hdfs.source"_s] = installedSettings.hdfsDatasourceName;
+    variables.texts[u"hdfs.urlProperty"_s] = installedSettings.hdfsUrlProperty;
     variables.flags.insert({
         {u"node.hasAddressOfStart"_s, installedSettings.isLocalMemberHostPlaceholder},
         {u"node.isPresenter"_s, installedSettings.isPresenter},

@@ -49,7 +49,7 @@ void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedNodeEndpoi
     const QSet<QString> unknownMemberEndpoints = memberListEndpoints - importedNodeEndpoints;
     const QString soleUnknownMemberEndpoint =
         unknownMemberEndpoints.size() == 1 ? *unknownMemberEndpoints.cbegin() : QString();
-    const QString host = hostFromEndpoint(soleUnknownMemberEndpoint);
+    const QString host = readHost(soleUnknownMemberEndpoint).name;
     // `host` comes from the only member list entry that matches no node. That entry probably means
     // a node that uses `host` to synchronize events, but has another address for clustering. This
     // lambda returns true for such a node.
@@ -80,7 +80,7 @@ void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedNodeEndpoi
     importedNodeEndpoints.insert(home.endpoint = soleUnknownMemberEndpoint);
     if (isLoopback(node.ip) || listsUnknownMember(home) || syncsEventsOnUnknownMemberHost(home)) {
         node.ip = host;
-        node.port = soleUnknownMemberEndpoint.section(u':', -1).toInt();
+        node.port = readHost(soleUnknownMemberEndpoint).port;
     }
 }
 
@@ -89,7 +89,7 @@ void checkAnnouncedAddress(ImportState &state, QSet<QString> &importedNodeEndpoi
 /// axis2.xml.
 IssueDraft unknownMemberIssue(const QString &id, const QString &endpoint)
 {
-    if (isLoopback(hostFromEndpoint(endpoint)))
+    if (isLoopback(readHost(endpoint).name))
         return {u"import.member.loopback"_s,
                 Text::tr("%1 lists itself, %2, as a member").arg(id, endpoint),
                 Text::tr("It cannot find other nodes there."),

@@ -1,5 +1,6 @@
 #include "operate/status/adminaccess.h"
 
+#include "base/plan/hostnames.h"
 #include "base/support/oneline.h"
 #include "base/support/text.h"
 #include "operate/status/diagnosis.h"
@@ -40,8 +41,7 @@ AdminAccess adminAccessTo(const NodeState &node, const DeploymentInput &input,
 {
     const ClusterPlan &plan = input.plan;
     const NodePlan &planned = *plan.node(node.node);
-    const auto entry = std::ranges::find(plan.hosts, planned.ip, &HostEntry::name);
-    return {.server = {.address = entry == plan.hosts.end() ? planned.ip : entry->address,
+    return {.server = {.address = listedAddressOrName(plan, planned.ip),
                        .certificate = node.certificate.value_or(ServerCertificate()).der,
                        .names = {planned.ip, planned.hostName, planned.managementHostName}},
             .ports = effectivePorts(*input.profile, plan, planned),

@@ -71,7 +71,7 @@ void showServicesInDiagram(const QList<ServiceState> &services, const ClusterPla
     for (const ServiceState &service : services) {
         const DiagramElementState server = diagramStateForService(service, services);
         if (service.kind == ServiceKind::ZooKeeper)
-            state.elements[zooKeeperServerKey(service.host)] = server;
+            state.elements[zooKeeperServerKey(service.address())] = server;
         DiagramElementState &card = state.elements[cardIdOfService(service, plan)];
         if (mostImportantStatusMark({card.mark, server.mark}) != card.mark)
             card = server;

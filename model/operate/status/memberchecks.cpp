@@ -81,7 +81,7 @@ void checkHazelcastPortMatchesPlan(const LogCheckInput &input)
 
 void checkHazelcastHostMatchesPlan(const LogCheckInput &input)
 {
-    const QString host = hostFromEndpoint(input.facts().localMemberAddress.value);
+    const QString host = readHost(input.facts().localMemberAddress.value).name;
     if (input.facts().localMemberAddress.isKnown() && host != input.node().ip &&
         host != input.node().hostName && !hasLoopbackClusterAddress(input) &&
         !keepsExistingMembershipSettings(input))

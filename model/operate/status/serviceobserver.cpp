@@ -2,6 +2,7 @@
 
 #include "base/plan/databaseservers.h"
 #include "base/plan/hdfs.h"
+#include "base/plan/zookeeper.h"
 #include "base/profile/ports.h"
 #include "base/support/text.h"
 #include "operate/status/servicerequest.h"
@@ -179,7 +180,7 @@ QList<ServiceObserver::Target> ServiceObserver::databaseTargets() const
         for (const PlannedDatasource &datasource : plannedDatasources({database.plan, nullptr, {}}))
             server.purposes.append(datasource.purpose);
         const bool isSupported = unsupportedJdbcScheme(database.plan, connection).isEmpty();
-        for (const DatabaseHost &host : hostsInFailoverOrder(connection)) {
+        for (const HostAndPort &host : hostsInFailoverOrder(connection)) {
             server.host = host.name.trimmed();
             server.port = host.port;
             if (isSupported && !server.host.isEmpty() && isValidPortNumber(server.port))
@@ -197,9 +198,8 @@ QList<ServiceObserver::Target> ServiceObserver::otherTargetsOfPlan() const
 {
     QList<Target> targets;
     const EventStorePlan &store = m_plan.eventStore;
-    for (const QString &host : zooKeeperQuorumHosts(store))
-        targets.append(
-            {{ServiceKind::ZooKeeper, u"ZooKeeper"_s, host, store.zookeeperPort}, pingZooKeeper});
+    for (const auto &[host, port] : zooKeeperServers(store))
+        targets.append({{ServiceKind::ZooKeeper, u"ZooKeeper"_s, host, port}, pingZooKeeper});
     for (const QUrl &url :
          store.kind == EventStoreKind::HBase ? nameNodeUrls(store) : QList<QUrl>()) {
         const ServiceState hdfs{ServiceKind::Hdfs, u"HDFS"_s, url.host(), url.port()};
@@ -236,8 +236,9 @@ QList<ServiceState> ServiceObserver::observeHBase(const QList<ServiceState> &ser
     if (zooKeeper == services.end())
         return unknownServers(Text::tr("It cannot be found without ZooKeeper"), {});
     HBaseRegistry registry;
-    const auto readRegistry = [this, &registry](ProbeRun &run, const QString &host, int) {
-        const auto result = readHBaseRegistryAt(run, host, m_plan.eventStore);
+    const auto readRegistry = [this, &registry](ProbeRun &run, const QString &host, int port) {
+        const auto result =
+            readHBaseRegistryAt(run, {.name = host, .port = port}, m_plan.eventStore);
         registry = result.value_or(registry);
         return result ? ProbeError() : ProbeError{result.error().summary, result.error().hint};
     };

@@ -151,7 +151,8 @@ public:
           m_files(pack, profile),
           m_home(readHome(m_files, profile)),
           m_variables{.texts = {{u"hbase.source"_s, m_home.names.hbaseDatasourceName},
-                                {u"hdfs.source"_s, m_home.names.hdfsDatasourceName}}}
+                                {u"hdfs.source"_s, m_home.names.hdfsDatasourceName},
+                                {u"hdfs.urlProperty"_s, m_home.names.hdfsUrlProperty}}}
     {
     }
 

@@ -2,6 +2,7 @@
 
 #include "base/plan/databases.h"
 #include "base/plan/hdfs.h"
+#include "base/plan/zookeeper.h"
 #include "base/support/text.h"
 #include "setup/drawing/networks.h"
 #include "setup/drawing/numberedtext.h"
@@ -58,20 +59,43 @@ bool differOnlyInLetterBeforeNumber(const QString &name, const QString &other)
     return QString(name).remove(letterAndNumber) == QString(other).remove(letterAndNumber);
 }
 
-/// Returns a name that two of `names` have in other numbers, and of which `name` is a misspelling.
-QString findCorrectSpelling(const QString &name, const QStringList &names)
-{
-    static const QRegularExpression digits(uR"(\d+)"_s);
-    const auto withoutDigits = [](QString text) { return text.remove(digits); };
-    const auto countAlike = [&](const QString &other) {
-        return std::ranges::count(names, withoutDigits(other), withoutDigits);
-    };
-    const auto found = std::ranges::find_if(names, [&](const QString &other) {
-        return isMisspellingOf(name, other) && !differOnlyInLetterBeforeNumber(name, other) &&
-               countAlike(other) >= 2;
-    });
-    return found == names.end() || countAlike(name) > 1 ? QString() : *found;
-}
+/// Finds misspellings of the names that occur in a series, such as "hadoop1" and "hadoop2".
+class NameSeries {
+public:
+    explicit NameSeries(const QStringList &names)
+    {
+        for (const QString &name : names)
+            ++m_lengthByStem[withoutDigits(name)];
+        QSet<QString> stems;
+        for (const QString &name : names) {
+            if (const QString stem = withoutDigits(name);
+                m_lengthByStem[stem] > 1 && !stems.contains(stem)) {
+                stems.insert(stem);
+                m_firstNames.append(name);
+            }
+        }
+    }
+
+    /// Returns the first name of the series that `name` misspells, or an empty string.
+    QString findCorrectSpelling(const QString &name) const
+    {
+        if (m_lengthByStem.value(withoutDigits(name)) > 1)
+            return {};
+        const auto found = std::ranges::find_if(m_firstNames, [&name](const QString &other) {
+            return isMisspellingOf(name, other) && !differOnlyInLetterBeforeNumber(name, other);
+        });
+        return found == m_firstNames.end() ? QString() : *found;
+    }
+
+private:
+    static QString withoutDigits(QString text)
+    {
+        return text.removeIf([](QChar c) { return c.isDigit(); });
+    }
+
+    QHash<QString, int> m_lengthByStem;
+    QStringList m_firstNames;
+};
 
 Deviation misspelledName(const QString &where, DeviationSubject subject, const QString &name,
                          const QString &similarName)
@@ -116,7 +140,7 @@ QList<Deviation> unusualNodeNames(const ClusterPlan &plan)
         const QString similar =
             role && isMisspellingOf(node.id, roleName(*role))
                 ? roleName(*role)
-                : findCorrectSpelling(node.id, namesToCompareWith(node, plan, stems));
+                : NameSeries(namesToCompareWith(node, plan, stems)).findCorrectSpelling(node.id);
         if (!similar.isEmpty())
             deviations.append(misspelledName(pathOfNodeSetting(i, "id"_L1),
                                              DeviationSubject::NodeName, node.id, similar));
@@ -244,7 +268,7 @@ QList<NamedHost> namedHosts(const ClusterPlan &plan)
     for (const HostEntry &entry : plan.hosts)
         hosts.append({u"hosts/"_s + entry.name, entry.name, entry.address});
     const auto addHadoopHost = [&hosts](const QString &key, const QString &name) {
-        if (const auto known = std::ranges::find(hosts, name, &NamedHost::name);
+        if (const auto known = std::ranges::find(hosts, HostName(name), &NamedHost::name);
             known != hosts.end())
             known->isOfHadoop = true;
         else if (!name.isEmpty())
@@ -254,9 +278,9 @@ QList<NamedHost> namedHosts(const ClusterPlan &plan)
     const EventStorePlan &store = plan.eventStore;
     if (store.kind != EventStoreKind::HBase)
         return hosts;
-    for (const QString &host : store.zookeeperQuorum)
-        addHadoopHost(u"zookeeperQuorum"_s, host.section(u':', 0, 0));
-    addHadoopHost(u"hbaseMaster"_s, store.hbaseMaster.section(u':', 0, 0));
+    for (const HostAndPort &server : zooKeeperServers(store))
+        addHadoopHost(u"zookeeperQuorum"_s, server.name);
+    addHadoopHost(u"hbaseMaster"_s, readHost(store.hbaseMaster).name);
     for (const QUrl &url : nameNodeUrls(store))
         addHadoopHost(store.nameNodes.isEmpty() ? u"hdfs"_s : u"nameNodes"_s, url.host());
     return hosts;
@@ -309,14 +333,18 @@ QList<Deviation> unusualHostNames(const ClusterPlan &plan, QList<NamedHost> host
         domains.append({.value = u"*."_s + domain, .isComparable = !domain.isEmpty()});
     }
     const QList<std::optional<PeerExpectation>> expectations = findOutliers(domains);
+    const NameSeries series(names);
     QList<Deviation> deviations;
     for (qsizetype i = 0; i < hosts.size(); ++i) {
         const NamedHost &host = hosts.at(i);
-        const auto listed = std::ranges::find_if(plan.hosts, [&host](const HostEntry &entry) {
-            return !host.where.startsWith("hosts/"_L1) && isMisspellingOf(host.name, entry.name);
-        });
+        const auto isMisspelled = [&host](const HostEntry &entry) {
+            return isMisspellingOf(host.name, entry.name);
+        };
+        const auto listed = host.where.startsWith("hosts/"_L1)
+                                ? plan.hosts.end()
+                                : std::ranges::find_if(plan.hosts, isMisspelled);
         const QString similar =
-            listed == plan.hosts.end() ? findCorrectSpelling(host.name, names) : listed->name;
+            listed == plan.hosts.end() ? series.findCorrectSpelling(host.name) : listed->name;
         const std::optional<PeerExpectation> &expected = expectations[i];
         if (expected && (host.isOfHadoop || isMisspellingOf(domains[i].value, expected->form)))
             deviations.append({host.where, Text::tr("%1 is in another domain").arg(host.name),

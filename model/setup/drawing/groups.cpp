@@ -115,9 +115,9 @@ Paragraph retentionCaption(const ClusterPlan &plan)
 Paragraph serverLine(const QString &address, const DiagramElementState &state,
                      const QList<Deviation> &deviations)
 {
-    const QString host = address.section(u':', 0, 0);
+    const QString host = readHost(address).name;
     const auto deviation = std::ranges::find_if(deviations, [&host](const Deviation &candidate) {
-        return !candidate.where.startsWith("nodes/"_L1) && candidate.address == host;
+        return !candidate.where.startsWith("nodes/"_L1) && HostName(host) == candidate.address;
     });
     const State icon = state.mark < State::Warning ? State::None : state.mark;
     if (!host.isEmpty() && deviation != deviations.end())
@@ -128,8 +128,8 @@ Paragraph serverLine(const QString &address, const DiagramElementState &state,
 }
 
 /// Returns the card of `service` without its detail.
-Card serviceCard(const TopologyService &service, const ClusterPlan &plan,
-                 const TopologyState &state, const QList<Deviation> &deviations)
+Card serviceCard(const TopologyService &service, const TopologyState &state,
+                 const QList<Deviation> &deviations)
 {
     Card card{.boxId = service.boxId,
               .where = service.where,
@@ -138,7 +138,7 @@ Card serviceCard(const TopologyService &service, const ClusterPlan &plan,
     for (qsizetype i = 0; i < std::max<qsizetype>(1, service.addresses.size()); ++i) {
         const DiagramElementState server =
             service.boxId == kZooKeeperCardId
-                ? state.element(zooKeeperServerKey(plan.eventStore.zookeeperQuorum.value(i)))
+                ? state.element(zooKeeperServerKey(service.addresses.value(i)))
                 : DiagramElementState();
         card.lines.append(serverLine(service.addresses.value(i), server, deviations));
         if (server.mark >= State::Warning && server.issue != card.state.issue)
@@ -152,7 +152,7 @@ void addServiceGroups(ClusterGroups &groups, const ClusterPlan &plan, const Prod
 {
     const QStringList eventStoreIds{eventStoreBoxId(plan), kZooKeeperCardId, kHdfsCardId};
     for (const TopologyService &service : topologyServices(plan, profile, state)) {
-        Card card = serviceCard(service, plan, state, groups.deviations);
+        Card card = serviceCard(service, state, groups.deviations);
         const bool isOfEventStore = eventStoreIds.contains(service.boxId);
         // The row of the shared services has width to spare, and the drawing has no height to
         // spare.

@@ -3,6 +3,7 @@
 #include "base/plan/databases.h"
 #include "base/plan/databaseservers.h"
 #include "base/plan/hdfs.h"
+#include "base/plan/zookeeper.h"
 #include "base/support/text.h"
 
 #include <QSet>
@@ -21,9 +22,7 @@ QString serviceTitle(const QString &name, const DiagramElementState &state)
 /// Returns `host` with `port`, unless the host has a port of its own or `port` is unknown.
 QString withPort(const QString &host, int port)
 {
-    return host.isEmpty() || port <= 0 || host.section(u']', -1).contains(u':')
-               ? host
-               : host + u':' + QString::number(port);
+    return host.isEmpty() || port <= 0 ? host : readHost(host, port).text();
 }
 
 int databaseCount(const ClusterPlan &plan)
@@ -47,7 +46,7 @@ TopologyService databaseService(const ClusterPlan &plan, const QString &boxId,
     const DatabaseConnection &connection = plan.connection();
     const QString user = connection.user.isEmpty() ? QString() : connection.user + u'@';
     QStringList addresses;
-    for (const QString &host : connection.host.split(u',', Qt::SkipEmptyParts))
+    for (const QString &host : withoutHostPassword(connection.host).split(u',', Qt::SkipEmptyParts))
         addresses.append(user + (connection.instance.isEmpty()
                                      ? withPort(host.trimmed(), connection.port)
                                      : host.trimmed() + u'\\' + connection.instance));
@@ -61,8 +60,8 @@ QList<TopologyService> hadoopServices(const EventStorePlan &store, bool usesHdfs
                                       const TopologyState &state)
 {
     QStringList quorum;
-    for (const QString &host : store.zookeeperQuorum)
-        quorum.append(withPort(host, store.zookeeperPort));
+    for (const HostAndPort &server : zooKeeperServers(store))
+        quorum.append(server.text());
     QList<TopologyService> services{
         {kZooKeeperCardId, u"eventStore/zookeeperQuorum"_s,
          serviceTitle(u"ZooKeeper"_s, state.element(kZooKeeperCardId)), quorum,

@@ -1,5 +1,6 @@
 #include "setup/drawing/topologystate.h"
 #include "base/plan/databaseservers.h"
+#include "base/plan/zookeeper.h"
 
 #include <QSet>
 
@@ -62,9 +63,9 @@ QString boxIdForPlanKey(const QString &where, const ClusterPlan &plan)
         where, plan, where.startsWith("nodes/"_L1) ? nodeBoxIds(plan) : QStringList());
 }
 
-QString zooKeeperServerKey(const QString &host)
+QString zooKeeperServerKey(const QString &hostAndPort)
 {
-    return "quorum:"_L1 + host;
+    return "quorum:"_L1 + hostAndPort;
 }
 
 QStringList nodeBoxIds(const ClusterPlan &plan)
@@ -92,8 +93,8 @@ TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
     for (const QLatin1StringView service :
          {kZooKeeperCardId, kHBaseCardId, kHdfsCardId, kSubversionCardId})
         state.elements[service].mark = State::NotChecked;
-    for (const QString &host : plan.eventStore.zookeeperQuorum)
-        state.elements[zooKeeperServerKey(host)].mark = State::NotChecked;
+    for (const HostAndPort &server : zooKeeperServers(plan.eventStore))
+        state.elements[zooKeeperServerKey(server.text())].mark = State::NotChecked;
 
     state.errorCount = int(std::ranges::count(issues, Severity::Error, &Issue::severity));
     state.warningCount = int(std::ranges::count(issues, Severity::Warning, &Issue::severity));

@@ -58,7 +58,7 @@ QString databaseCardId(const ClusterPlan &plan, const QString &connection);
 /// Returns the ID of the diagram's box for the database or HBase server that stores the events.
 QString eventStoreBoxId(const ClusterPlan &plan);
 /// Returns the key of a ZooKeeper server in TopologyState::elements.
-QString zooKeeperServerKey(const QString &host);
+QString zooKeeperServerKey(const QString &hostAndPort);
 
 /// Returns the IDs of the nodes' boxes in the diagram, such as "node:receiver1", in plan order. If
 /// a node's name is empty or a duplicate, its position in the plan is appended to the ID.

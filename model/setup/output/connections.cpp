@@ -3,6 +3,7 @@
 #include "base/plan/databaseservers.h"
 #include "base/plan/hdfs.h"
 #include "base/plan/storedplan.h"
+#include "base/plan/zookeeper.h"
 #include "base/support/text.h"
 
 #include <QSet>
@@ -16,10 +17,8 @@ constexpr qsizetype kMaxPeerNodesToCheck = 20;
 
 NetworkEndpoint endpointFromHostAndPort(const QString &hostAndPort, const QString &purpose)
 {
-    const qsizetype colonIndex = hostAndPort.lastIndexOf(u':');
-    return colonIndex < 0 ? NetworkEndpoint{hostAndPort, {}, purpose}
-                          : NetworkEndpoint{hostAndPort.left(colonIndex),
-                                            hostAndPort.mid(colonIndex + 1), purpose};
+    const auto [host, port] = readHost(hostAndPort);
+    return {host, port == 0 ? QString() : QString::number(port), purpose};
 }
 
 NetworkEndpoint endpointFromUrl(const QString &text, const QString &purpose)
@@ -63,14 +62,13 @@ QList<NetworkEndpoint> externalServiceEndpoints(const ProductProfile &profile,
     QList<NetworkEndpoint> connections;
     const ClusterPlan planWithUrlConnections = withConnectionsAddedFromJdbcUrls(plan);
     for (const DatabaseConnection &connection : planWithUrlConnections.connections) {
-        for (const DatabaseHost &host : hostsInFailoverOrder(connection))
+        for (const HostAndPort &host : hostsInFailoverOrder(connection))
             connections.append({host.name, QString::number(host.port),
                                 databaseServerDisplayName(planWithUrlConnections, connection)});
     }
     if (plan.eventStore.kind == EventStoreKind::HBase) {
-        const QString zookeeperPort = QString::number(plan.eventStore.zookeeperPort);
-        for (const QString &host : plan.eventStore.zookeeperQuorum)
-            connections.append({host, zookeeperPort, Text::tr("ZooKeeper of HBase")});
+        for (const auto &[host, port] : zooKeeperServers(plan.eventStore))
+            connections.append({host, QString::number(port), Text::tr("ZooKeeper of HBase")});
         connections.append(endpointFromHostAndPort(plan.eventStore.hbaseMaster, u"HBase master"_s));
         if (profile.traits.hasAnalyticsFileSystem) {
             for (const QUrl &url : nameNodeUrls(plan.eventStore))

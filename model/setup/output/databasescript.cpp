@@ -51,7 +51,7 @@ QString commandsForDatabaseServer(const ProductProfile &profile, const ClusterPl
                                   const QString &sqlFile)
 {
     const DatabaseConnection &connection = plan.connection();
-    const DatabaseHost host = hostsInFailoverOrder(connection).value(0);
+    const HostAndPort host = hostsInFailoverOrder(connection).value(0);
     const QString createTables = withoutPasswordPrompt(createTablesCommands(profile, plan, false));
     const QString createTablesInStrictMode =
         withoutPasswordPrompt(createTablesCommands(profile, plan, true));

@@ -4,6 +4,7 @@
 #include "base/plan/databaseservers.h"
 #include "base/plan/hdfs.h"
 #include "base/plan/secrets.h"
+#include "base/plan/zookeeper.h"
 #include "base/profile/profilecatalog.h"
 #include "base/profile/startline.h"
 #include "base/support/oneline.h"
@@ -323,7 +324,7 @@ void limitToDifferences(RemainingWork &work, const ProductProfile &profile, Clus
     before.name = after.name = u"cluster"_s; // The documents have the name in their headings.
     const EventStorePlan &store = after.eventStore;
     const bool hasOtherStore = store.kind != before.eventStore.kind ||
-                               store.zookeeperQuorum != before.eventStore.zookeeperQuorum;
+                               zooKeeperServers(store) != zooKeeperServers(before.eventStore);
     work.areDatabasesDone = false;
     work.needsFirewall = portsCsv(profile, before) != portsCsv(profile, after);
     work.needsPublishers &= clientsDocument(profile, before) != clientsDocument(profile, after);

@@ -81,7 +81,7 @@ bool looksLikeIpAddress(const QString &text)
 QByteArray hostsFileLines(const ClusterPlan &plan)
 {
     QStringList lines;
-    QSet<QString> listedHostNames;
+    HostAddresses listedHostNames;
     const auto addLine = [&lines, &listedHostNames](const QString &address,
                                                     const QStringList &names) {
         QStringList unlistedHostNames;
@@ -90,7 +90,7 @@ QByteArray hostsFileLines(const ClusterPlan &plan)
                 listedHostNames.contains(name))
                 continue;
             unlistedHostNames.append(name);
-            listedHostNames.insert(name);
+            listedHostNames.insert(name, address);
         }
         if (!unlistedHostNames.isEmpty() && looksLikeIpAddress(address))
             lines.append(address + u' ' + unlistedHostNames.join(u' '));

@@ -3,6 +3,7 @@
 #include "base/plan/databaseservers.h"
 #include "base/plan/hdfs.h"
 #include "base/plan/pooloptions.h"
+#include "base/plan/zookeeper.h"
 #include "base/profile/purging.h"
 #include "base/profile/startline.h"
 #include "base/support/languages.h"
@@ -148,8 +149,7 @@ QVariantMap serviceStepValues(const ProductProfile &profile, const ClusterPlan &
                                  unsupportedJdbcScheme(plan, plan.connection()).isEmpty()},
             {u"needsHadoop"_s, work.needsHBase || work.needsHdfsFolder},
             {u"needsHBase"_s, work.needsHBase},
-            {u"zooKeeperQuorum"_s, store.zookeeperQuorum.join(u", "_s)},
-            {u"zooKeeperPort"_s, store.zookeeperPort},
+            {u"zooKeeperQuorum"_s, zooKeeperConnectString(store).replace(u',', u", "_s)},
             {u"hdfsUrl"_s, work.needsHdfsFolder ? hdfsFileSystemUrl(store) : QString()},
             {u"needsSubversion"_s, work.needsSubversion},
             {u"subversionUrl"_s,

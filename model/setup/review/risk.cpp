@@ -13,7 +13,8 @@ RiskTexts riskTexts(Risk risk)
             Text::tr(
                 "The plan replaces the local registries with the shared one. A server that has run "
                 "without the shared registry then deletes its dashboards and settings, and no undo "
-                "restores them. To keep them, remove registry/mount from the plan file."),
+                "restores them. To keep them, change the registry mount on the Databases page "
+                "(registry/mount)."),
             Text::tr("Delete the dashboards and settings in the local registries?"),
             Text::tr("Delete the dashboards and settings in the local registries")};
     case Risk::OtherCluster:

@@ -1,3 +1,4 @@
+#include "base/plan/hostnames.h"
 #include "base/plan/productfamily.h"
 #include "base/plan/sampleplan.h"
 #include "base/plan/timezones.h"
@@ -330,11 +331,7 @@ void checkLoadBalancerNamePointsToNode(const RuleInput &input, Issues &issues)
     const QString &name = plan.cluster.loadBalancerHostName;
     if (name.isEmpty())
         return;
-    QString address = name;
-    for (const HostEntry &host : plan.hosts) {
-        if (host.name.compare(name, Qt::CaseInsensitive) == 0)
-            address = host.address;
-    }
+    const QString address = listedAddressOrName(plan, name);
     if (const auto node = std::ranges::find(plan.nodes, address, &NodePlan::ip);
         node != plan.nodes.end())
         issues.add(u"cluster/publicName"_s,

@@ -1,6 +1,7 @@
 #include "base/pack/drivers.h"
 #include "base/plan/databases.h"
 #include "base/plan/databaseservers.h"
+#include "base/plan/senturls.h"
 #include "base/plan/serverlists.h"
 #include "base/support/text.h"
 #include "setup/rules/rules.h"
@@ -118,28 +119,28 @@ void checkMissingDatabaseHost(const ConnectionRuleContext &context)
             manualFix(Text::tr("Enter the host name or address of the database server")));
 }
 
+/// Offers to take a host apart that is a URL or a part of one, if that gives valid hosts.
+Fix fixForDatabaseHost(const ConnectionRuleContext &context)
+{
+    DatabaseConnection corrected = context.connection;
+    const Result<UrlWithCredentials> url =
+        onlyUrl(findJdbcUrlsInHost(corrected.host, *corrected.type));
+    if (!url || !useJdbcUrl(corrected, *url) || !isValidPortNumber(corrected.port) ||
+        !std::ranges::all_of(hostsInFailoverOrder(corrected), isHostName, &HostAndPort::name))
+        return manualFix(Text::tr("Enter only the host"));
+    return context.fix(Text::tr("Use %1").arg(effectiveHost(corrected)),
+                       [corrected](DatabaseConnection &changed) { changed = corrected; });
+}
+
 void checkInvalidDatabaseHost(const ConnectionRuleContext &context)
 {
     const QString host = context.connection.host.trimmed();
-    const QList<DatabaseHost> hosts = hostsInFailoverOrder(context.connection);
-    if (host.isEmpty() || std::ranges::all_of(hosts, isHostName, &DatabaseHost::name))
+    const QList<HostAndPort> hosts = hostsInFailoverOrder(context.connection);
+    if (host.isEmpty() || std::ranges::all_of(hosts, isHostName, &HostAndPort::name))
         return;
-    static const QRegularExpression url(
-        u"\\A(?:jdbc:)?(?:\\w+://)?([A-Za-z0-9.-]+)(?::(\\d{0,5}))?(?:/[^?;]*)?\\z"_s);
-    const QRegularExpressionMatch match = url.match(host);
-    Fix fix = manualFix(Text::tr("Enter only the host"));
-    if (match.hasMatch() && isHostName(match.captured(1))) {
-        const QString name = match.captured(1);
-        const int port = match.captured(2).toInt();
-        fix = context.fix(Text::tr("Use %1").arg(name), [name, port](DatabaseConnection &changed) {
-            changed.host = name;
-            if (isValidPortNumber(port))
-                changed.port = port;
-        });
-    }
-    context.addIssue("host"_L1,
-                     Text::tr("\"%1\" is not a valid host").arg(withoutUrlPassword(host)),
-                     Text::tr("Enter a host name or an IP address, without a port."), fix);
+    context.addIssue("host"_L1, Text::tr("\"%1\" is not a valid host").arg(host),
+                     Text::tr("Enter a host name or an IP address, without a port."),
+                     fixForDatabaseHost(context));
 }
 
 void checkUnusedDatabaseHost(const ConnectionRuleContext &context)
@@ -147,11 +148,11 @@ void checkUnusedDatabaseHost(const ConnectionRuleContext &context)
     const ClusterPlan &plan = context.input.plan;
     if (context.connection.url.isEmpty() && isHostUsedInAnyJdbcUrl(context))
         return;
-    const QString host = context.connection.host.section(u',', 0, 0).section(u':', 0, 0).trimmed();
+    const QString host = readHost(context.connection.host.section(u',', 0, 0)).name;
     QStringList urls;
     for (const Database &database : sharedDatabasesOnConnection(context))
         urls.append(jdbcUrl(plan, database));
-    if (!urls.isEmpty() && urls.filter(host).isEmpty())
+    if (!urls.isEmpty() && urls.filter(host, Qt::CaseInsensitive).isEmpty())
         context.addIssue("host"_L1, Text::tr("The host %1 is not used").arg(host),
                          Text::tr("The databases have JDBC URLs of their own."),
                          manualFix(Text::tr("Change the host in those URLs")));
@@ -161,7 +162,7 @@ void checkUnusedDatabaseHost(const ConnectionRuleContext &context)
 /// list of hosts (facts: databases, several hosts).
 void checkIgnoredFailoverHosts(const ConnectionRuleContext &context)
 {
-    const QList<DatabaseHost> hosts = hostsInFailoverOrder(context.connection);
+    const QList<HostAndPort> hosts = hostsInFailoverOrder(context.connection);
     if (hosts.size() > 1 && context.connection.url.isEmpty() &&
         !context.connection.type->failoverUrlParameter.isEmpty())
         context.addIssue("host"_L1, Text::tr("Only %1 would be used").arg(hosts.first().name), {},
@@ -224,7 +225,7 @@ void checkLoopbackDatabaseHost(const ConnectionRuleContext &context)
     QSet<QString> nodeAddresses;
     for (const NodePlan &node : context.input.plan.nodes)
         nodeAddresses.insert(node.ip.trimmed());
-    if (nodeAddresses.size() > 1 && isLoopback(context.connection.host.trimmed()))
+    if (nodeAddresses.size() > 1 && isLoopback(readHost(context.connection.host).name))
         context.addIssue(
             "host"_L1, Text::tr("%1 is a different host on each node").arg(context.connection.host),
             Text::tr("The nodes run on several hosts and share one %1 server.")
@@ -298,36 +299,6 @@ void checkPasswordInUrlOptions(const ConnectionRuleContext &context)
                      context.fix(Text::tr("Remove it"), [](DatabaseConnection &changed) {
                          changed.urlOptions = urlOptionsWithoutPasswords(changed);
                      }));
-}
-
-void checkPasswordInJdbcUrls(const ConnectionRuleContext &context)
-{
-    const ClusterPlan &plan = context.input.plan;
-    const QString detail = Text::tr("It would be visible in the plan and in logs.");
-    if (withoutUrlPassword(context.connection.url) != context.connection.url)
-        context.addIssue("url"_L1, Text::tr("The URL parameters contain a password"), detail,
-                         context.fix(Text::tr("Remove it"), [](DatabaseConnection &changed) {
-                             changed.url = withoutUrlPassword(changed.url);
-                         }));
-    for (const SharedDatabase &sharedDatabase : sharedDatabases()) {
-        const Database &database = plan.databases.*sharedDatabase.member;
-        if (&plan.connectionForDatabase(database) == &context.connection &&
-            withoutUrlPassword(database.url) != database.url)
-            context.issues.add(u"databases/%1/url"_s.arg(sharedDatabase.key),
-                               Text::tr("The URL parameters contain a password"), detail,
-                               {Text::tr("Remove it"), [&sharedDatabase](ClusterPlan &changed) {
-                                    QString &url = (changed.databases.*sharedDatabase.member).url;
-                                    url = withoutUrlPassword(url);
-                                }});
-    }
-    if (&plan.connectionForDatabase(plan.databases.local) != &context.connection)
-        return;
-    if (withoutUrlPassword(plan.databases.local.url) != plan.databases.local.url)
-        context.issues.add(
-            u"databases/local/url"_s, Text::tr("The URL parameters contain a password"), detail,
-            {Text::tr("Remove it"), [](ClusterPlan &changed) {
-                 changed.databases.local.url = withoutUrlPassword(changed.databases.local.url);
-             }});
 }
 
 void checkUrlOptionsLeadingSeparator(const ConnectionRuleContext &context)
@@ -575,9 +546,7 @@ constexpr Rule kConnectionRules[] = {
     {"mysql.user.quoted", Severity::Error, checkEachMySqlConnection<checkUserIsNoAccount>,
      "databases, sign-in", kBlocksWriting},
     {"mysql.url-options.secret", Severity::Error, checkEachConnection<checkPasswordInUrlOptions>,
-     "databases, sign-in", kBlocksAll},
-    {"database.url.secret", Severity::Error, checkEachConnection<checkPasswordInJdbcUrls>,
-     "databases, sign-in", kBlocksAll},
+     "databases, sign-in", kBlocksAll, IssueFlag::ExplainsOthers},
     {"mysql.url-options.leading", Severity::Error,
      checkEachConnection<checkUrlOptionsLeadingSeparator>, "databases, jdbc url", kBlocksAll},
     {"mysql.url-options.escaped", Severity::Error, checkEachConnection<checkXmlEscapedUrlOptions>,

@@ -32,9 +32,9 @@ QStringList deriveZooKeeperQuorum(const ClusterPlan &plan)
 /// store, hbase). A master that has the older port 60000, as in WSO2's guide, keeps it.
 QString deriveHbaseMaster(const ClusterPlan &plan)
 {
-    const QString host = plan.eventStore.zookeeperQuorum.value(0);
+    const QString host = readHost(plan.eventStore.zookeeperQuorum.value(0)).name;
     const bool hasOlderPort = plan.eventStore.hbaseMaster.endsWith(":60000"_L1);
-    return host.isEmpty() ? QString() : host + (hasOlderPort ? u":60000"_s : u":16000"_s);
+    return isHostName(host) ? host + (hasOlderPort ? u":60000"_s : u":16000"_s) : QString();
 }
 
 /// Returns the default HDFS URL, which is port 9000 on the HBase master's host. The URL is empty
@@ -43,8 +43,8 @@ QString deriveHdfsUrl(const ClusterPlan &plan)
 {
     if (!plan.eventStore.nameNodes.isEmpty())
         return kDefaultNameserviceUrl;
-    const QString host = hostFromEndpoint(plan.eventStore.hbaseMaster);
-    const ProductProfile *profile = host.isEmpty() ? nullptr : profileById(plan.product);
+    const QString host = readHost(plan.eventStore.hbaseMaster).name;
+    const ProductProfile *profile = isHostName(host) ? profileById(plan.product) : nullptr;
     return profile != nullptr && profile->traits.hasAnalyticsFileSystem
                ? u"hdfs://%1:9000"_s.arg(host)
                : QString();

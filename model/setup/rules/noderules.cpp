@@ -1,4 +1,5 @@
 #include "base/plan/databases.h"
+#include "base/plan/hostnames.h"
 #include "base/support/folderpaths.h"
 #include "base/support/text.h"
 #include "setup/rules/rules.h"
@@ -169,13 +170,10 @@ void checkNodeAddressIsIp(const ClusterPlan &plan, qsizetype index, Issues &issu
     if (!hasHostNameAsAddress(plan.nodes[index]) ||
         (isHostName(ip) && std::ranges::all_of(plan.nodes, hasHostNameAsAddress)))
         return;
-    const auto hostEntry = std::ranges::find_if(plan.hosts, [&ip](const HostEntry &host) {
-        return host.name == ip && isIpv4(host.address);
-    });
     Fix fix = manualFix(Text::tr("Enter the IPv4 address of the node"));
-    if (hostEntry != plan.hosts.end())
-        fix = makeNodeFix(Text::tr("Use %1").arg(hostEntry->address), index,
-                          [address = hostEntry->address](NodePlan &node) { node.ip = address; });
+    if (const QString address = listedAddressOrName(plan, ip); isIpv4(address))
+        fix = makeNodeFix(Text::tr("Use %1").arg(address), index,
+                          [address](NodePlan &node) { node.ip = address; });
     issues.add(nodePlanKey(index, "ip"_L1), Text::tr("\"%1\" is not an IP address").arg(ip),
                Text::tr("Use IP addresses for all nodes, or DNS names for all."), fix);
 }
@@ -402,18 +400,6 @@ void checkLocalDatabaseNameClash(const ClusterPlan &plan, qsizetype index, Issue
                makeSuggestedDatabaseNameFix(plan, index));
 }
 
-void checkPasswordInLocalDatabaseUrl(const ClusterPlan &plan, qsizetype index, Issues &issues)
-{
-    const QString urlWithoutPassword = withoutUrlPassword(plan.nodes[index].databaseUrl);
-    if (urlWithoutPassword != plan.nodes[index].databaseUrl)
-        issues.add(nodePlanKey(index, "databaseUrl"_L1),
-                   Text::tr("The URL parameters contain a password"),
-                   Text::tr("It would be visible in the plan and in logs."),
-                   makeNodeFix(Text::tr("Remove it"), index, [urlWithoutPassword](NodePlan &node) {
-                       node.databaseUrl = urlWithoutPassword;
-                   }));
-}
-
 void checkUnknownTemplateNode(const ClusterPlan &plan, qsizetype index, Issues &issues)
 {
     const NodePlan &node = plan.nodes[index];
@@ -526,8 +512,6 @@ constexpr Rule kNodeRules[] = {
      "registry, local registry", kBlocksAll},
     {"node.database.of-cluster", Severity::Error, checkEachNode<checkLocalDatabaseNameClash>,
      "registry, local registry", kBlocksAll},
-    {"node.database.secret", Severity::Error, checkEachNode<checkPasswordInLocalDatabaseUrl>,
-     "databases, sign-in", kBlocksAll},
 };
 
 } // namespace

@@ -1,6 +1,5 @@
 #include "setup/rules/ruletools.h"
 
-#include "base/plan/hostnames.h"
 #include "base/plan/productfamily.h"
 #include "base/plan/sparklinks.h"
 #include "base/support/oneline.h"
@@ -92,12 +91,6 @@ bool isHostName(QStringView text)
     static const QRegularExpression numericLastLabelPattern(u"(?:\\A|\\.)[0-9]+\\z"_s);
     return text.size() <= 253 && text.contains(pattern) &&
            (isIpv4(text) || !text.contains(numericLastLabelPattern));
-}
-
-QString hostFromEndpoint(QStringView endpoint)
-{
-    const qsizetype colonIndex = endpoint.lastIndexOf(u':');
-    return (colonIndex < 0 ? endpoint : endpoint.first(colonIndex)).toString();
 }
 
 bool isEndpoint(QStringView text)

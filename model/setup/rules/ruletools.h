@@ -41,8 +41,6 @@ bool isLoopbackCluster(const ClusterPlan &plan);
 /// Returns true if `text` is an RFC 1123 host name or an IPv4 address. Underscores are also
 /// accepted, because container names often contain them.
 bool isHostName(QStringView text);
-/// Returns the host part of `endpoint`, which has the form "host:port" or "host".
-QString hostFromEndpoint(QStringView endpoint);
 /// Returns true if `text` has the form "host:port" with a valid host name and port.
 bool isEndpoint(QStringView text);
 /// Returns true if `name` is a database name that is safe in JDBC URLs and configuration files: at

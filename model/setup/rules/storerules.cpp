@@ -1,4 +1,5 @@
 #include "base/plan/hdfs.h"
+#include "base/plan/zookeeper.h"
 #include "base/profile/mysqlstores.h"
 #include "base/profile/purging.h"
 #include "base/support/text.h"
@@ -6,7 +7,6 @@
 #include "setup/rules/ruletools.h"
 
 #include <QRegularExpression>
-#include <QSet>
 #include <QUrl>
 
 #include <algorithm>
@@ -36,32 +36,48 @@ void checkEmptyZooKeeperQuorum(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Enter the ZooKeeper hosts")));
 }
 
+/// Offers to move a znode from the end of the quorum to its own setting, if the rest is valid.
+Fix fixForQuorum(EventStorePlan store)
+{
+    separateZnodeFromQuorum(store);
+    if (!std::ranges::all_of(zooKeeperServers(store), isHostName, &HostAndPort::name))
+        return manualFix(Text::tr("Enter each server as host or host:port"));
+    return {.label = Text::tr("Use %1 as the ZooKeeper path").arg(store.znodeParent),
+            .apply = [](ClusterPlan &plan) { separateZnodeFromQuorum(plan.eventStore); }};
+}
+
 void checkInvalidQuorumHosts(const RuleInput &input, Issues &issues)
 {
     if (!usesHBase(input))
         return;
     for (const QString &entry : input.plan.eventStore.zookeeperQuorum) {
-        if (isHostName(entry.trimmed()))
-            continue;
-        Fix fix = manualFix(Text::tr("Enter host names only"));
-        if (isEndpoint(entry))
-            fix = {Text::tr("Remove the port from %1").arg(entry), [entry](ClusterPlan &plan) {
-                       std::ranges::replace(plan.eventStore.zookeeperQuorum, entry,
-                                            hostFromEndpoint(entry));
-                   }};
-        issues.add(u"eventStore/zookeeperQuorum"_s,
-                   Text::tr("\"%1\" is not a valid host name").arg(entry),
-                   Text::tr("Enter only the hosts. The port has its own field."), fix);
+        if (!isHostName(readHost(entry).name))
+            issues.add(u"eventStore/zookeeperQuorum"_s,
+                       Text::tr("\"%1\" is not a valid host name").arg(entry), {},
+                       fixForQuorum(input.plan.eventStore));
     }
+}
+
+/// Returns the entries of the quorum without those that repeat a server.
+QStringList distinctQuorumEntries(const EventStorePlan &store)
+{
+    QList<HostAndPort> servers = zooKeeperServers(store);
+    QStringList entries;
+    for (const QString &entry : store.zookeeperQuorum) {
+        if (servers.removeOne(readHost(entry, store.zookeeperPort)) || entry.trimmed().isEmpty())
+            entries.append(entry);
+    }
+    return entries;
 }
 
 void checkDuplicateQuorumHosts(const RuleInput &input, Issues &issues)
 {
-    QStringList quorum = input.plan.eventStore.zookeeperQuorum;
-    if (usesHBase(input) && quorum.removeDuplicates() > 0)
+    const EventStorePlan &store = input.plan.eventStore;
+    if (usesHBase(input) && distinctQuorumEntries(store) != store.zookeeperQuorum)
         issues.add(u"eventStore/zookeeperQuorum"_s, Text::tr("The quorum contains a host twice"),
                    {}, {Text::tr("Remove the duplicate"), [](ClusterPlan &plan) {
-                            plan.eventStore.zookeeperQuorum.removeDuplicates();
+                            plan.eventStore.zookeeperQuorum =
+                                distinctQuorumEntries(plan.eventStore);
                         }});
 }
 
@@ -80,6 +96,16 @@ void checkZooKeeperPortRange(const RuleInput &input, Issues &issues)
 {
     if (usesHBase(input))
         checkForms(input, issues);
+}
+
+void checkZnodeIsAbsolute(const RuleInput &input, Issues &issues)
+{
+    const QString znode = input.plan.eventStore.znodeParent.trimmed();
+    if (usesHBase(input) && !znode.startsWith(u'/'))
+        issues.add(u"eventStore/znodeParent"_s, Text::tr("\"%1\" is not a full path").arg(znode),
+                   {}, absolutePathFix(znode, [](ClusterPlan &plan, const QString &path) {
+                       plan.eventStore.znodeParent = path;
+                   }));
 }
 
 void checkHBaseMasterFormat(const RuleInput &input, Issues &issues)
@@ -118,7 +144,7 @@ void checkMissingHdfsUrl(const RuleInput &input, Issues &issues)
         allNodesHaveEditedAnalyticsConfig(input))
         return;
     Fix fix = manualFix(Text::tr("Enter hdfs://host:port of the NameNode"));
-    const QString host = hostFromEndpoint(input.plan.eventStore.hbaseMaster.trimmed());
+    const QString host = readHost(input.plan.eventStore.hbaseMaster).name;
     if (isHostName(host)) {
         const QString url = u"hdfs://"_s + host + u":9000"_s;
         fix = {Text::tr("Use %1").arg(url),
@@ -131,11 +157,9 @@ void checkMissingHdfsUrl(const RuleInput &input, Issues &issues)
 void checkHdfsUrlFormat(const RuleInput &input, Issues &issues)
 {
     const QString hdfsUrl = input.plan.eventStore.hdfs.trimmed();
-    static const QRegularExpression pattern(u"\\Ahdfs://([^/:]+)(?::(\\d{1,5}))?/?\\z"_s);
-    const QRegularExpressionMatch match = pattern.match(hdfsUrl);
+    static const QRegularExpression pattern(uR"(\Ahdfs://([^/\s]+)/?\z)"_s);
     if (!usesHBase(input) || hdfsUrl.isEmpty() ||
-        (match.hasMatch() && isHostName(match.captured(1)) &&
-         (match.captured(2).isEmpty() || isValidPortNumber(match.captured(2).toInt()))))
+        isHostName(readHost(pattern.match(hdfsUrl).captured(1)).name))
         return;
     Fix fix = manualFix(Text::tr("Enter hdfs://host:port"));
     if (isEndpoint(hdfsUrl))
@@ -211,23 +235,23 @@ void checkUnlistedHadoopHostNames(const RuleInput &input, Issues &issues)
     if (!usesHBase(input))
         return;
     const EventStorePlan &store = input.plan.eventStore;
-    QSet<QString> listedOrReportedHosts;
+    HostAddresses listedOrReportedHosts;
     for (const HostEntry &host : input.plan.hosts)
-        listedOrReportedHosts.insert(host.name);
+        listedOrReportedHosts.insert(host.name, host.address);
     const auto reportMissingHostsEntry = [&](const QString &name, const QString &instruction) {
         if (name.isEmpty() || name.contains(u'.') || !isHostName(name) ||
             listedOrReportedHosts.contains(name))
             return;
-        listedOrReportedHosts.insert(name); // Report each host name only once.
+        listedOrReportedHosts.insert(name, {}); // Report each host name only once.
         issues.add(
             u"hosts/"_s + name, Text::tr("The plan has no IP address for %1").arg(name),
             Text::tr("Every node must resolve every Hadoop host, through DNS or its hosts file."),
             manualFix(instruction));
     };
     const QString missingHostAdvice = Text::tr("Add it under Host names, or to DNS");
-    reportMissingHostsEntry(hostFromEndpoint(store.hbaseMaster.trimmed()), missingHostAdvice);
-    for (const QString &name : store.zookeeperQuorum)
-        reportMissingHostsEntry(name.trimmed(), missingHostAdvice);
+    reportMissingHostsEntry(readHost(store.hbaseMaster).name, missingHostAdvice);
+    for (const HostAndPort &server : zooKeeperServers(store))
+        reportMissingHostsEntry(server.name, missingHostAdvice);
     for (const QUrl &nameNode : usesHdfs(input) ? nameNodeUrls(store) : QList<QUrl>())
         reportMissingHostsEntry(nameNode.host(),
                                 nameNode.port() > 0
@@ -253,14 +277,18 @@ void checkInvalidHostEntryNames(const RuleInput &input, Issues &issues)
     }
 }
 
+/// A second spelling of a name is no issue if it has the same address.
 void checkHostsTableDuplicates(const RuleInput &input, Issues &issues)
 {
-    for (qsizetype j = 1; j < input.plan.hosts.size(); ++j) {
-        const QString name = input.plan.hosts[j].name;
-        const auto currentHostEntry = input.plan.hosts.begin() + j;
-        if (std::find_if(input.plan.hosts.begin(), currentHostEntry,
-                         [&name](const HostEntry &host) { return host.name == name; }) ==
-            currentHostEntry)
+    HostAddresses listedHosts;
+    for (qsizetype j = 0; j < input.plan.hosts.size(); ++j) {
+        const auto &[name, address] = input.plan.hosts[j];
+        const auto first = listedHosts.constFind(name);
+        if (first == listedHosts.cend()) {
+            listedHosts.insert(name, address);
+            continue;
+        }
+        if (first.key().text() != name && *first == address)
             continue;
         issues.add(u"hosts/"_s + name, Text::tr("%1 is listed twice under Host names").arg(name),
                    Text::tr("Only the first line would be used."),
@@ -350,6 +378,8 @@ constexpr Rule kEventStoreRules[] = {
     {"hbase.quorum.even", Severity::Hint, checkZooKeeperCountIsOdd, "event store, hbase"},
     {"hbase.zookeeper-port.range", Severity::Error, checkZooKeeperPortRange, "event store, hbase",
      kBlocksAll},
+    {"hbase.znode.not-absolute", Severity::Error, checkZnodeIsAbsolute, "event store, hbase",
+     kBlocksWriting},
     {"hbase.master.format", Severity::Error, checkHBaseMasterFormat, "event store, hbase",
      kBlocksAll},
     {"hdfs.missing", Severity::Error, checkMissingHdfsUrl, "event store, hdfs", kBlocksAll},

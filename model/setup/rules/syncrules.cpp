@@ -84,21 +84,27 @@ void checkPlaceholderSvnUrl(const RuleInput &input, Issues &issues)
                    manualFix(Text::tr("Enter the URL of your repository")));
 }
 
-/// Returns a pattern that matches the credentials in a URL, such as "user:password@".
-const QRegularExpression &urlCredentialsPattern()
-{
-    static const QRegularExpression pattern(u"(?<=://)[^/@]*@"_s);
-    return pattern;
-}
-
+/// Also reports a URL that is not in use, because its password would stay in the plan file.
 void checkCredentialsInSvnUrl(const RuleInput &input, Issues &issues)
 {
-    if (usesSvn(input) && input.plan.deploymentSync.url.contains(urlCredentialsPattern()))
-        issues.add(
-            u"deploymentSync/url"_s, Text::tr("The repository URL contains a user"),
-            Text::tr("It would be visible in logs. User and password have their own fields."),
-            {Text::tr("Remove it"),
-             [](ClusterPlan &plan) { plan.deploymentSync.url.remove(urlCredentialsPattern()); }});
+    const QString &url = input.plan.deploymentSync.url;
+    const UrlWithCredentials separated = separateCredentials(url);
+    const bool hasPassword = withoutHostPassword(url) != url;
+    if (!hasPassword && (separated.user.isEmpty() || !usesSvn(input)))
+        return;
+    const auto moveUser = [](ClusterPlan &plan) {
+        const UrlWithCredentials parts =
+            separateCredentials(withoutHostPassword(plan.deploymentSync.url));
+        plan.deploymentSync.url = parts.url;
+        if (!parts.user.isEmpty())
+            plan.deploymentSync.user = parts.user;
+    };
+    issues.add(
+        u"deploymentSync/url"_s,
+        hasPassword ? Text::tr("The URL contains a password")
+                    : Text::tr("The repository URL contains a user"),
+        Text::tr("It would be visible in logs. User and password have their own fields."),
+        {hasPassword ? Text::tr("Remove it") : Text::tr("Move it to the field User"), moveUser});
 }
 
 void checkMissingSvnUser(const RuleInput &input, Issues &issues)
@@ -197,12 +203,12 @@ void checkPlainHttpIsAllowed(const RuleInput &input, Issues &issues)
 {
     const DeploymentSyncPlan &sync = input.plan.deploymentSync;
     if (usesPlainHttp(sync) && !sync.allowsPlainHttp)
-        issues.add(u"deploymentSync/url"_s,
-                   Text::tr("The Subversion password would be sent without encryption"),
-                   Text::tr("Use an https URL, or agree to plain HTTP. In the plan file, that is "
-                            "deploymentSync/allowPlainHttp."),
-                   {Text::tr("Send it over plain HTTP"),
-                    [](ClusterPlan &plan) { plan.deploymentSync.allowsPlainHttp = true; }});
+        issues.add(
+            u"deploymentSync/url"_s,
+            Text::tr("The Subversion password would be sent without encryption"),
+            Text::tr("Use an https URL, or agree to plain HTTP (deploymentSync/allowPlainHttp)."),
+            {Text::tr("Allow HTTP"),
+             [](ClusterPlan &plan) { plan.deploymentSync.allowsPlainHttp = true; }});
 }
 
 constexpr Rule kSyncRules[] = {
@@ -217,7 +223,7 @@ constexpr Rule kSyncRules[] = {
     {"sync.url.placeholder", Severity::Error, checkPlaceholderSvnUrl, "subversion, repository",
      kBlocksAll},
     {"sync.url.credentials", Severity::Error, checkCredentialsInSvnUrl, "subversion, repository",
-     kBlocksAll},
+     kBlocksAll, IssueFlag::ExplainsOthers},
     {"sync.url.plain-http", Severity::Error, checkPlainHttpIsAllowed, "subversion, repository",
      kBlocksWriting},
     {"sync.user.missing", Severity::Warning, checkMissingSvnUser, "subversion, repository"},

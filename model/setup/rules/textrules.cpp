@@ -107,6 +107,28 @@ void checkInvisibleCharacters(const RuleInput &input, Issues &issues)
     });
 }
 
+/// Reports a password in a URL, wherever that stands. The URL parameters and the repository have
+/// their own rules. If `forNodeSettings` is true, only the settings of the nodes are checked, and
+/// otherwise all others.
+template <bool forNodeSettings>
+void checkPasswordsInUrls(const RuleInput &input, Issues &issues)
+{
+    forEachTextSetting(input, [&](const QString &planKey, const QString &text) {
+        if (!text.contains(u':') && !text.contains(u'='))
+            return;
+        const bool isHost = planKey.startsWith("connections/"_L1) && planKey.endsWith("/host"_L1);
+        const auto removePassword = isHost ? +[](QString &url) { url = withoutHostPassword(url); }
+                                           : +[](QString &url) { url = withoutUrlPassword(url); };
+        QString withoutPassword = text;
+        removePassword(withoutPassword);
+        if (withoutPassword != text && planKey.startsWith("nodes/"_L1) == forNodeSettings &&
+            planKey != "deploymentSync/url"_L1 && !planKey.endsWith("/urlOptions"_L1))
+            issues.add(planKey, Text::tr("The URL contains a password"),
+                       Text::tr("It would be visible in the plan and in logs."),
+                       makeTextEditingFix(Text::tr("Remove it"), planKey, removePassword));
+    });
+}
+
 void checkJavaHomeIsNoProgram(const RuleInput &input, Issues &issues)
 {
     static const QRegularExpression program(uR"((?<=.)/bin/java\z)"_s);
@@ -233,6 +255,10 @@ constexpr Rule kTextRules[] = {
      kBlocksAll},
     {"text.invisible", Severity::Error, checkInvisibleCharacters, "files, values", kBlocksWriting,
      IssueFlag::ExplainsOthers},
+    {"database.url.secret", Severity::Error, checkPasswordsInUrls<false>, "databases, sign-in",
+     kBlocksAll, IssueFlag::ExplainsOthers},
+    {"node.database.secret", Severity::Error, checkPasswordsInUrls<true>, "databases, sign-in",
+     kBlocksAll, IssueFlag::ExplainsOthers},
     {"java-home.program", Severity::Error, checkJavaHomeIsNoProgram, "files, values",
      kBlocksWriting},
     {"text.blanks", Severity::Error, checkSurroundingWhitespace, "files, values", kBlocksAll},

@@ -57,7 +57,7 @@ QString describeMalformedUrl(const QString &url, const DatabaseConnection &conne
     if (!hasFormOfType(url, *type))
         return Text::tr("The JDBC URL does not name a server and a database in the form of %1")
             .arg(type->title);
-    const auto hasValidPort = [](const DatabaseHost &host) {
+    const auto hasValidPort = [](const HostAndPort &host) {
         return isValidPortNumber(host.port) && host.name.count(u':') != 1;
     };
     // The hosts of Connector/J's form [host1:port1,host2:port2] are not parsed.

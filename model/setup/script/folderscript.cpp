@@ -4,6 +4,7 @@
 #include "base/pack/jars.h"
 #include "base/plan/databases.h"
 #include "base/plan/storedplan.h"
+#include "base/plan/zookeeper.h"
 #include "base/support/shellquote.h"
 #include "setup/change/keystorechanges.h"
 #include "setup/output/nodebundles.h"
@@ -63,11 +64,9 @@ QString plannedDatabaseTable(const ClusterPlan &plan, const NodePlan &node)
         if (database.isNeededBy(plan))
             addRow(database.key, plan.databases.*database.member);
     }
-    if (const EventStorePlan &store = plan.eventStore; store.kind == EventStoreKind::HBase) {
-        const QString port = u':' + QString::number(store.zookeeperPort);
-        rows.append(u"eventStore\t\thbase://"_s + store.zookeeperQuorum.join(port + u',') + port +
+    if (const EventStorePlan &store = plan.eventStore; store.kind == EventStoreKind::HBase)
+        rows.append(u"eventStore\t\thbase://"_s + zooKeeperConnectString(store) +
                     store.znodeParent);
-    }
     return rows.join(u'\n');
 }
 

@@ -88,7 +88,7 @@ QList<ReadinessRow> databaseRows(const ClusterPlan &plan, const PackInspectionRe
             continue;
         const DatabaseConnection &connection = server.plan.connection();
         QStringList addresses;
-        for (const DatabaseHost &host : hostsInFailoverOrder(connection))
+        for (const HostAndPort &host : hostsInFailoverOrder(connection))
             addresses.append(formatHostAndPort(host.name, host.port));
         QList<ProbeReport> reports = result.reports;
         reports.removeIf(

@@ -72,7 +72,7 @@ Result<QString> plannedOrResolvedAddress(const QString &host, const ProbeRun &ru
 
 QString formatHostAndPort(const QString &host, int port)
 {
-    return (host.contains(u':') ? u'[' + host + u']' : host) + u':' + QString::number(port);
+    return HostAndPort{.name = host, .port = port}.text();
 }
 
 } // namespace das

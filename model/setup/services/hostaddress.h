@@ -17,7 +17,7 @@ Result<QStringList> resolveName(const QString &name, const ProbeRun &run);
 /// precedence over a DNS lookup. Fails on a timeout or if the host has no IPv4 address.
 Result<QString> plannedOrResolvedAddress(const QString &host, const ProbeRun &run);
 
-/// Returns "host:port", with brackets around an IPv6 address.
+/// Returns HostAndPort::text() for `host` and `port`.
 QString formatHostAndPort(const QString &host, int port);
 
 } // namespace das

@@ -118,9 +118,9 @@ QString ProbeRun::redacted(const QString &externalText) const
                                                  : text;
 }
 
-QMap<QString, QString> plannedHostAddresses(const ClusterPlan &plan)
+HostAddresses plannedHostAddresses(const ClusterPlan &plan)
 {
-    QMap<QString, QString> hosts;
+    HostAddresses hosts;
     const QSet<QString> balancerNames = loadBalancerNames(plan);
     for (const NodePlan &node : plan.nodes) {
         for (const QString &name : {node.hostName, node.managementHostName}) {

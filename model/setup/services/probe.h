@@ -97,7 +97,7 @@ struct ProbeTask {
     /// The checks of the task, in the order in which they are performed.
     QList<CheckId> checks;
     /// The IP addresses that the plan assigns, keyed by host name.
-    QMap<QString, QString> hosts;
+    HostAddresses hosts;
     /// The passwords that must be masked in the reports of this connection test.
     QStringList secrets;
     /// The function that performs the checks. It blocks until they are done or the task times out.
@@ -185,7 +185,7 @@ private:
 
 /// Returns all IP addresses given in the plan, keyed by host name. They come from the nodes and
 /// from the plan's list of /etc/hosts entries.
-QMap<QString, QString> plannedHostAddresses(const ClusterPlan &plan);
+HostAddresses plannedHostAddresses(const ClusterPlan &plan);
 
 /// Formats a duration in seconds for display, such as "1.5 s".
 QString formatSeconds(std::chrono::milliseconds duration);

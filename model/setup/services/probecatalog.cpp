@@ -4,6 +4,7 @@
 #include "base/plan/databaseservers.h"
 #include "setup/drawing/topologystate.h"
 #include "setup/services/databases/databasecheck.h"
+#include "setup/services/databases/databasefixes.h"
 #include "setup/services/databases/databasehosts.h"
 #include "setup/services/probescope.h"
 
@@ -191,6 +192,16 @@ QList<ProbeTask> probeTasks(const ProbeInput &input, ServiceIds services)
             tasks.append(service.tasks(input));
     }
     return tasks;
+}
+
+Fix fixSuggestedByTest(const ProbeReport &report)
+{
+    if (report.facts.fix != SuggestedFix::UseZnode)
+        return fixSuggestedByDatabaseTest(report.facts.fix, report.target);
+    return {.label = Text::tr("Use %1").arg(report.facts.znode),
+            .apply = [znode = report.facts.znode](ClusterPlan &plan) {
+                plan.eventStore.znodeParent = znode;
+            }};
 }
 
 } // namespace das

@@ -4,6 +4,7 @@
 /// Lists all services, and creates the tasks of their connection tests for `das-setup test` and the
 /// wizard.
 
+#include "base/plan/issue.h"
 #include "setup/prerequisites/service.h"
 #include "setup/services/probe.h"
 
@@ -36,5 +37,8 @@ const Service &serviceWithId(ServiceId id);
 /// Returns the tasks of the connection tests of `services`. Selecting HBase also selects ZooKeeper,
 /// because only the ZooKeeper test reports ZooKeeper failures.
 QList<ProbeTask> probeTasks(const ProbeInput &input, ServiceIds services = kAllServices);
+
+/// Returns the change to the plan that `report` suggests, or an empty Fix if it suggests none.
+Fix fixSuggestedByTest(const ProbeReport &report);
 
 } // namespace das

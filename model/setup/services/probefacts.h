@@ -11,7 +11,8 @@
 
 namespace das {
 
-/// A fix that a database test offers. The command line prints advice, and the wizard has a button.
+/// A fix that a connection test offers. The command line prints advice, and the wizard has a
+/// button.
 enum class SuggestedFix : quint8 {
     None,
     UseInnoDb, ///< Changes the plan so that MySQL stores events in InnoDB instead of MyISAM.
@@ -22,6 +23,7 @@ enum class SuggestedFix : quint8 {
     Encrypt,
     EncryptWithNewDriver, ///< Does the same, and replaces a driver that is too old for that.
     UseOlderDriver,       ///< Returns to Connector/J 5.1, without encryption.
+    UseZnode,             ///< Enters ProbeFacts::znode as the ZooKeeper path of HBase.
     CreateTables,         ///< Creates the product's missing tables.
     CreateDatabases,      ///< Creates the missing databases, for which the user has the privileges.
     RunSql, ///< An administrator must create the missing databases with SQL statements.
@@ -59,6 +61,7 @@ struct ProbeFacts {
     std::optional<QStringList> judgedDrivers = {};
     QString judgedDriverClass = {};
     bool wasDriverRun = false; ///< True if the driver of every node has connected.
+    QString znode = {};        ///< The ZooKeeper path of HBase, if it is not that of the plan.
     SuggestedFix fix = SuggestedFix::None;
 };
 

@@ -20,7 +20,7 @@ ProbeScope probeScope(ServiceId id, const ProbeInput &input)
     if (service.hosts != nullptr) {
         scope.addresses = plannedHostAddresses(input.plan);
         scope.addresses.removeIf([hosts = service.hosts(input.plan).join(u' ')](auto entry) {
-            return !hosts.contains(entry.key());
+            return !hosts.contains(entry.key().text(), Qt::CaseInsensitive);
         });
     }
     return scope;

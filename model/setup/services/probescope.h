@@ -14,7 +14,7 @@ struct ProbeScope {
     ClusterPlan plan;
     Secrets secrets;
     /// The planned IP addresses of the hosts that the test connects to, keyed by host name.
-    QMap<QString, QString> addresses;
+    HostAddresses addresses;
 
     bool operator==(const ProbeScope &) const = default;
 };

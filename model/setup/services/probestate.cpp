@@ -17,15 +17,6 @@ const ProbeReport *worstReport(const QList<ProbeReport> &reports)
     return worstTargetReport == reports.end() ? nullptr : &*worstTargetReport;
 }
 
-/// Returns the host of a target of the form "host:port", without the brackets of an IPv6 address.
-QString hostWithoutPort(const QString &target)
-{
-    QString host = target.section(u':', 0, -2);
-    if (host.startsWith(u'[') && host.endsWith(u']'))
-        host = host.sliced(1, host.size() - 2);
-    return host.isEmpty() ? target : host;
-}
-
 /// One server or host name that a connection test has checked, with the reports of all its checks.
 struct ProbeReportsOfTarget {
     ServiceId service;
@@ -110,7 +101,7 @@ QString diagramElementId(const ProbeReport &report, const ClusterPlan &plan,
                          const QStringList &nodeIds)
 {
     if (report.service == ServiceId::ZooKeeper)
-        return zooKeeperServerKey(hostWithoutPort(report.target));
+        return zooKeeperServerKey(report.target);
     if (kHadoopServices.testFlag(report.service))
         return serviceWithId(report.service).cardId;
     if (report.where.startsWith("nodes/"_L1))

@@ -37,9 +37,12 @@ QByteArray serializedPairs(const QMap<QString, QString> &values)
 /// Returns the file for a test with these settings. Its name does not depend on any password.
 QString testResultPath(ServiceId id, const ProbeScope &scope)
 {
+    QMap<QString, QString> addresses;
+    for (const auto &[name, address] : scope.addresses.asKeyValueRange())
+        addresses.insert(name.text(), address);
     return testResultFolder().filePath(
         serviceWithId(id).name + u'-' +
-        sha256HexDigest(planToJson(scope.plan) + serializedPairs(scope.addresses)));
+        sha256HexDigest(planToJson(scope.plan) + serializedPairs(addresses)));
 }
 
 QString testedPasswordsHash(const ProbeScope &scope, const QString &salt)

@@ -26,7 +26,7 @@
 </datasource>
 ]]>
         </ensure>
-        <uncomment id="hdfsFs.url" part-of="hdfsFs" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='fs.default.name']/value"
+        <uncomment id="hdfsFs.url" part-of="hdfsFs" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='${hdfs.urlProperty}']/value"
                    value="${eventStore.hdfs}" when="eventStore.isHBase fileSystem.isOpen" why="The NameNode of HDFS"
                    trimmed="true" issue="import.hdfs.url" what="the HDFS address"/>
         <uncomment id="hdfsFs.nameNodes" part-of="hdfsFs" for-each="hdfs.nameNodeProperties" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='${item.name}']/value"

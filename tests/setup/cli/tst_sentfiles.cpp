@@ -1,3 +1,5 @@
+#include "base/pack/keystoreinspection.h"
+#include "base/plan/planvalues.h"
 #include "cli/frame/cli.h"
 #include "support/keystorefixture.h"
 #include "support/localpair.h"
@@ -117,6 +119,84 @@ with zipfile.ZipFile('sent.zip', 'w') as pack:
                                  {u"--local"_s, u"--secrets"_s, m_pair->path(u"passwords.json"_s)}),
                      ExitDone);
         QVERIFY(m_pair->file(u"datasources/master-datasources.xml"_s).contains("from-the-file"));
+    }
+
+    void launcher_keeps_bytes_that_are_not_utf8()
+    {
+        const QString launcher = u"bin/wso2server.sh"_s;
+        const QByteArray comment = "# Z\xfcrich\n";
+        save(u"pack/"_s + launcher,
+             readFile(m_pair->path(u"pack/"_s + launcher)).value() + comment);
+        QVERIFY_EXIT(shell(u"rm -r node1 node2"_s), 0);
+        m_pair->plan.nodes[0].heapSize = u"3g"_s;
+        QVERIFY_EXIT(m_pair->deploy(), ExitDone);
+        const QByteArray edited = readFile(m_pair->path(u"node1/"_s + launcher)).value();
+        QVERIFY(edited.contains("-Xmx3g") && edited.endsWith(comment));
+    }
+
+    void certificate_is_not_taken_for_a_damaged_keystore()
+    {
+        QVERIFY_EXIT(
+            shell(u"openssl req -x509 -newkey rsa:2048 -nodes -keyout key -subj /CN=a -out a.pem; "
+                  "openssl x509 -in a.pem -outform der -out a.cer"_s),
+            0);
+        for (const QString &name : {u"a.pem"_s, u"a.cer"_s})
+            QVERIFY(inspectKeystoreFile(m_pair->path(name), u"secret"_s)
+                        .problem.contains("a certificate"_L1));
+    }
+
+    void password_in_a_url_of_the_plan_is_not_repeated_data()
+    {
+        QTest::addColumn<QString>("key");
+        QTest::addColumn<QString>("value");
+        for (const char *key :
+             {"connections/main/host", "connections/main/url", "connections/main/user",
+              "databases/users/url", "databases/users/name", "nodes/0/databaseUrl"})
+            QTest::newRow(key) << QString::fromLatin1(key)
+                               << u"jdbc:mysql://db1/orders?user=das&password=InThePlan7 "_s;
+        QTest::newRow("host without a scheme")
+            << u"connections/main/host"_s << u"das:InThePlan7@db1"_s;
+        QTest::newRow("parameters")
+            << u"connections/main/urlOptions"_s << u"password=InThePlan7 "_s;
+        QTest::newRow("repository")
+            << u"deploymentSync/url"_s << u"svn://das:InThePlan7@svn1/${repo}"_s;
+    }
+
+    void password_in_a_url_of_the_plan_is_not_repeated()
+    {
+        QFETCH(const QString, key);
+        QFETCH(const QString, value);
+        m_pair->plan.deploymentSync.kind = DeploymentSyncKind::Svn;
+        setValueAt(m_pair->plan, key, value);
+        const test::CliRun check = m_pair->run(u"check"_s, {});
+        QVERIFY2(check.exitCode != 0 && (check.out + check.err).contains("a password"),
+                 check.out.constData());
+        for (const test::CliRun &run :
+             {check, bundle(), m_pair->deploy(), m_pair->run(u"diff"_s, {u"--offline"_s}),
+              m_pair->run(u"diagram"_s, {}), m_pair->run(u"databases"_s, {}),
+              m_pair->run(u"test"_s, {u"--verbose"_s, u"--timeout"_s, u"1"_s})})
+            QVERIFY2(!(run.out + run.err).contains("InThePlan7"), (run.out + run.err).constData());
+    }
+
+    void quorum_of_a_plan_may_have_ports_and_a_znode()
+    {
+        EventStorePlan &store = m_pair->plan.eventStore;
+        store.kind = EventStoreKind::HBase;
+        store.zookeeperQuorum = {u"ZK1:2182"_s, u"zk1:2183"_s, u"10.0.0.3:2184/hbase-unsecure"_s};
+        store.hdfs = u"hdfs://Zk1:8020"_s;
+        m_pair->plan.hosts = {{.name = u"zK1"_s, .address = u"10.0.0.1"_s}};
+        QVERIFY(!m_pair->run(u"check"_s, {}).out.contains("hosts.unlisted"));
+        QVERIFY_EXIT(m_pair->deploy(), ExitDone);
+        const QByteArray datasources = m_pair->file(u"datasources/analytics-datasources.xml"_s);
+        QVERIFY(datasources.contains(">ZK1:2182,zk1:2183,10.0.0.3:2184<") &&
+                datasources.contains(">/hbase-unsecure<"));
+    }
+
+    void overlong_text_of_a_plan_is_refused()
+    {
+        m_pair->plan.name = QString(kMaxPlanTextLength + 1, u'a');
+        const Result<ClusterPlan> plan = planFromJson(planToJson(m_pair->plan), {});
+        QVERIFY(!plan && plan.error().text().contains("characters"_L1));
     }
 
     void mistyped_name_of_a_password_is_refused()

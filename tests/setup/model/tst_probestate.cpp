@@ -133,8 +133,8 @@ private slots:
     {
         const QStringList members = sevenNodePlan().eventStore.zookeeperQuorum;
         const TopologyState state = topologyWithReports(quorumReports({Passed, Passed, Error}));
-        QVERIFY(state.element(zooKeeperServerKey(members[0])).mark == State::Passed);
-        QVERIFY(state.element(zooKeeperServerKey(members[2])).mark == State::Error);
+        QVERIFY(state.element(zooKeeperServerKey(members[0] + u":2181"_s)).mark == State::Passed);
+        QVERIFY(state.element(zooKeeperServerKey(members[2] + u":2181"_s)).mark == State::Error);
     }
 
     void zookeeper_quorum_state_sets_the_status_of_its_card_data()

@@ -59,15 +59,13 @@ private slots:
         QCOMPARE(issueLines(validatePlan(plan)), QStringList());
     }
 
-    void removing_the_port_of_a_quorum_host_changes_no_other_entry()
+    void hosts_of_the_quorum_may_have_ports_and_any_case()
     {
         ClusterPlan plan = planWithoutIssues();
-        plan.eventStore.zookeeperQuorum = {u"zk1:218"_s, u"zk1:2181"_s};
-        const QList<Issue> issues = validatePlan(plan);
-        const auto issue = std::ranges::find(issues, u"hbase.quorum.invalid"_s, &Issue::id);
-        QVERIFY(issue != issues.end());
-        issue->fix.apply(plan);
-        QCOMPARE(plan.eventStore.zookeeperQuorum, QStringList({u"zk1"_s, u"zk1:2181"_s}));
+        plan.eventStore.zookeeperQuorum = {u"zk1:2182"_s, u"ZK1:2183"_s, u"zk1"_s};
+        plan.hosts += {{.name = u"Zk1"_s, .address = u"10.0.0.1"_s},
+                       {.name = u"zk1"_s, .address = u"10.0.0.1"_s}};
+        QCOMPARE(issueLines(validatePlan(plan)), QStringList());
     }
 
     void remark_field_survives_loading_and_saving_a_plan()
@@ -394,7 +392,7 @@ void TestRules::no_issue_shows_a_password()
     plan.connection().urlOptions = u"?password=s3cret&amp;bad"_s;
     plan.deploymentSync.url = u"git://das:s3cret@svn"_s;
     const QList<Issue> issues = validatePlan(plan);
-    QVERIFY(issues.size() >= 4);
+    QCOMPARE(issues.size(), 2); // The other issues of these values could repeat the password.
     for (const Issue &issue : issues)
         QVERIFY(!(issue.message + issue.detail + issue.fix.label).contains("s3cret"_L1));
 }

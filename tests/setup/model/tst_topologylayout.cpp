@@ -427,7 +427,7 @@ private slots:
         TopologyState state = topologyState(plan, {});
         state.elements[kHBaseCardId] = {.mark = State::Error, .reachable = false};
         state.elements[kZooKeeperCardId].mark = State::Warning;
-        state.elements[zooKeeperServerKey(u"hbase3.example.com"_s)].mark = State::Error;
+        state.elements[zooKeeperServerKey(u"hbase3.example.com:2181"_s)].mark = State::Error;
         const TopologyDiagram diagram = layoutTopology(plan, profileById(plan.product), state);
         QVERIFY(hasText(diagram, kHBaseCardId, u"HBase No response"_s));
         QCOMPARE(iconNamesInBox(diagram, kZooKeeperCardId), u"warning error"_s);

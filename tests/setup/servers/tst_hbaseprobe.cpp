@@ -122,7 +122,11 @@ private slots:
         QVERIFY2(reports.first().summary.contains(
                      u"HBase uses /hbase-unsecure in ZooKeeper, but DAS expects /hbase"_s),
                  qPrintable(reports.first().summary));
-        QVERIFY(reports.first().hint.contains(u"eventStore/znodeParent"_s));
+        const Fix fix = fixSuggestedByTest(reports.first());
+        QCOMPARE(fix.label, u"Use /hbase-unsecure"_s);
+        ClusterPlan corrected;
+        fix.apply(corrected);
+        QCOMPARE(corrected.eventStore.znodeParent, u"/hbase-unsecure"_s);
     }
 
     void parent_znode_of_the_plan_is_used()

@@ -5,10 +5,7 @@
 #include "base/plan/databaseurls.h"
 #include "base/plan/urloptions.h"
 #include "base/support/text.h"
-#include "setup/services/hostaddress.h"
 #include "setup/services/mysql/mysqltls.h"
-
-#include <algorithm>
 
 namespace das {
 
@@ -16,10 +13,7 @@ namespace {
 
 bool connectsToHostAndPort(const DatabaseConnection &connection, const QString &target)
 {
-    return std::ranges::any_of(hostsInFailoverOrder(connection),
-                               [&target](const DatabaseHost &host) {
-                                   return formatHostAndPort(host.name, host.port) == target;
-                               });
+    return hostsInFailoverOrder(connection).contains(readHost(target));
 }
 
 /// Applies `change` to the parameters of every JDBC URL of the plan that connects to the server

@@ -31,7 +31,7 @@ QList<ProbeInput> splitInputByServer(const ProbeInput &input)
 QList<ProbeInput> splitInputByHost(const ProbeInput &server)
 {
     QList<ProbeInput> hosts;
-    for (const DatabaseHost &host : hostsInFailoverOrder(server.plan.connection())) {
+    for (const HostAndPort &host : hostsInFailoverOrder(server.plan.connection())) {
         ProbeInput &input = hosts.emplaceBack(server);
         input.hostList = server.plan.connection().host;
         input.plan.connection().host = host.name;

@@ -1,3 +1,4 @@
+#include "base/plan/zookeeper.h"
 #include "base/support/oneline.h"
 #include "setup/services/blocking.h"
 #include "setup/services/probecatalog.h"
@@ -138,13 +139,12 @@ bool checkHostNamesResolve(ProbeRun &run, const HBaseRegistry &registry)
 /// name or IP address.
 bool isMasterNamedInPlan(ProbeRun &run, const QString &plannedMaster, const HBaseServer &server)
 {
-    const QString host = plannedMaster.section(u':', 0, -2);
-    if (plannedMaster == formatHostAndPort(server.host, server.port))
+    const HostAndPort planned = readHost(plannedMaster);
+    if (planned == HostAndPort{.name = server.host, .port = server.port})
         return true;
-    const Result<QString> plannedAddress = plannedOrResolvedAddress(host, run);
+    const Result<QString> plannedAddress = plannedOrResolvedAddress(planned.name, run);
     const Result<QString> address = plannedOrResolvedAddress(server.host, run);
-    return plannedMaster.section(u':', -1).toInt() == server.port && plannedAddress && address &&
-           *plannedAddress == *address;
+    return planned.port == server.port && plannedAddress && address && *plannedAddress == *address;
 }
 
 QVariantMap masterDetails(const HBaseRegistry &registry)
@@ -248,10 +248,9 @@ void checkHBasePrivileges(ProbeRun &run, const HBaseRegistry &registry, const QS
 
 void testHBase(ProbeRun &run, const EventStorePlan &store, const QString &user)
 {
-    const auto registry = readHBaseRegistry(run, zooKeeperQuorumHosts(store), store);
+    const auto registry = readHBaseRegistry(run, store);
     if (!registry) {
-        const CheckResult &failure = registry.error();
-        run.report(CheckId::Znodes, failure.status, failure.summary, failure.hint);
+        run.report(CheckId::Znodes, registry.error());
         return run.skipRemainingChecks(Text::tr("ZooKeeper does not know the HBase servers"));
     }
     if (registry->master && registry->master->hasLegacyZnodeFormat)
@@ -276,13 +275,12 @@ void testHBase(ProbeRun &run, const EventStorePlan &store, const QString &user)
 QList<ProbeTask> hbaseTestTasks(const ProbeInput &input)
 {
     const EventStorePlan &store = input.plan.eventStore;
-    const QStringList zooKeeperHosts = zooKeeperQuorumHosts(store);
-    if (zooKeeperHosts.isEmpty())
+    const QList<HostAndPort> quorum = zooKeeperServers(store);
+    if (quorum.isEmpty())
         return {};
     const bool isMasterInPlan = !store.hbaseMaster.trimmed().isEmpty();
     return {{ServiceId::HBase,
-             isMasterInPlan ? store.hbaseMaster.trimmed()
-                            : formatHostAndPort(zooKeeperHosts.first(), store.zookeeperPort),
+             isMasterInPlan ? store.hbaseMaster.trimmed() : quorum.first().text(),
              isMasterInPlan ? u"eventStore/hbaseMaster"_s : u"eventStore/zookeeperQuorum"_s,
              {CheckId::Znodes, CheckId::Version, CheckId::HBasePrivileges, CheckId::Names,
               CheckId::Master, CheckId::RegionServers},

@@ -1,5 +1,6 @@
 #include "setup/services/hadoop/hbaseregistry.h"
 
+#include "base/plan/zookeeper.h"
 #include "base/support/text.h"
 #include "setup/services/blocking.h"
 #include "setup/services/hadoop/zookeeperhandshake.h"
@@ -19,19 +20,20 @@ constexpr qsizetype kMaxRegionServersAskedForVersion = 20;
 
 /// Contacts all ZooKeeper servers in parallel, and returns the address of the first one that opens
 /// a session. If none does, fails with the error of the first server in `quorum`.
-ProbeResult<QString> findRespondingZooKeeper(ProbeRun &run, const QStringList &quorum, int port)
+ProbeResult<HostAndPort> findRespondingZooKeeper(ProbeRun &run, const QList<HostAndPort> &quorum)
 {
     std::atomic<bool> hasRespondingServer = false;
     QMutex addressMutex;
-    ProbeResult<QString> address;
+    ProbeResult<HostAndPort> address;
     runInParallel(quorum.size(), [&](qsizetype i) {
         ProbeRun handshakeRun(run.task(), run.budget(), {},
                               [&] { return hasRespondingServer || run.isCancelled(); });
         const ProbeResult<QString> handshake =
-            performZooKeeperHandshake(handshakeRun, quorum.at(i), port);
+            performZooKeeperHandshake(handshakeRun, quorum[i].name, quorum[i].port);
         const QMutexLocker lock(&addressMutex);
         if (!hasRespondingServer && (handshake || i == 0)) {
-            address = handshake;
+            address = handshake.transform(
+                [&](const QString &ip) { return HostAndPort{.name = ip, .port = quorum[i].port}; });
             hasRespondingServer = handshake.has_value();
         }
     });
@@ -70,7 +72,11 @@ CheckResult missingParentZnodeResult(ZooKeeperSession &session, const QString &p
     return {State::Error,
             Text::tr("HBase uses %1 in ZooKeeper, but DAS expects %2")
                 .arg(candidateParentZnodes.join(", "_L1), parentZnode),
-            Text::tr("Set eventStore/znodeParent in the plan file to the znode that HBase uses")};
+            Text::tr("Enter the ZooKeeper path that HBase uses"),
+            {},
+            candidateParentZnodes.size() > 1 ? ProbeFacts()
+                                             : ProbeFacts{.znode = candidateParentZnodes.first(),
+                                                          .fix = SuggestedFix::UseZnode}};
 }
 
 QList<HBaseServer> parseServerNames(const QStringList &names)
@@ -168,9 +174,10 @@ QStringList HBaseRegistry::hosts() const
     QStringList names;
     if (master)
         names.append(master->host);
-    for (const HBaseServer &server : backupMasters + regionServers)
-        names.append(server.host);
-    names.removeDuplicates();
+    for (const HBaseServer &server : backupMasters + regionServers) {
+        if (!names.contains(server.host, Qt::CaseInsensitive))
+            names.append(server.host);
+    }
     return names;
 }
 
@@ -180,11 +187,11 @@ bool HBaseRegistry::isMetaTableServerRunning() const
            (regionServers.contains(*metaTableServer) || master == metaTableServer);
 }
 
-std::expected<HBaseRegistry, CheckResult>
-readHBaseRegistry(ProbeRun &run, const QStringList &quorum, const EventStorePlan &store)
+std::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run,
+                                                            const EventStorePlan &store)
 {
-    const int port = store.zookeeperPort;
-    const ProbeResult<QString> address = findRespondingZooKeeper(run, quorum, port);
+    const QList<HostAndPort> quorum = zooKeeperServers(store);
+    const ProbeResult<HostAndPort> address = findRespondingZooKeeper(run, quorum);
     if (!address) {
         const QString &connectionFailure = address.error().summary;
         return std::unexpected(CheckResult{
@@ -197,12 +204,12 @@ readHBaseRegistry(ProbeRun &run, const QStringList &quorum, const EventStorePlan
     return readHBaseRegistryAt(run, *address, store);
 }
 
-std::expected<HBaseRegistry, CheckResult> readHBaseRegistryAt(ProbeRun &run, const QString &address,
-                                                              const EventStorePlan &store)
+std::expected<HBaseRegistry, CheckResult>
+readHBaseRegistryAt(ProbeRun &run, const HostAndPort &address, const EventStorePlan &store)
 {
     const QString &parentZnode = store.znodeParent;
     ZooKeeperSession session(run);
-    if (const Result<> openResult = session.open(address, store.zookeeperPort); !openResult)
+    if (const Result<> openResult = session.open(address.name, address.port); !openResult)
         return std::unexpected(zooKeeperErrorResult(openResult.error(), session));
     const auto hbaseChildZnodes = session.children(parentZnode);
     if (!hbaseChildZnodes)

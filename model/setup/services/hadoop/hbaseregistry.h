@@ -34,17 +34,17 @@ struct HBaseRegistry {
     bool isMetaTableServerRunning() const;
 };
 
-/// Reads the list of HBase servers from ZooKeeper, below the path `store.znodeParent`. `quorum`
-/// lists the ZooKeeper hosts, of which the first that responds is used.
+/// Reads the list of HBase servers from the first server of the quorum that responds, below the
+/// path `store.znodeParent`.
 ///
 /// Fails if the HBase znodes are missing or unreadable. Also fails if no ZooKeeper server responds.
 /// That error has the status Skipped, because the separate ZooKeeper test already reports it.
-std::expected<HBaseRegistry, CheckResult>
-readHBaseRegistry(ProbeRun &run, const QStringList &quorum, const EventStorePlan &store);
+std::expected<HBaseRegistry, CheckResult> readHBaseRegistry(ProbeRun &run,
+                                                            const EventStorePlan &store);
 
 /// Reads the list of HBase servers from the ZooKeeper server at `address`. Fails if that server
 /// opens no session, or if the HBase znodes are missing or unreadable.
-std::expected<HBaseRegistry, CheckResult> readHBaseRegistryAt(ProbeRun &run, const QString &address,
-                                                              const EventStorePlan &store);
+std::expected<HBaseRegistry, CheckResult>
+readHBaseRegistryAt(ProbeRun &run, const HostAndPort &address, const EventStorePlan &store);
 
 } // namespace das

@@ -3,6 +3,7 @@
 /// \file
 /// Parses the names and the data of the znodes that HBase writes to ZooKeeper.
 
+#include "base/plan/hostandport.h"
 #include "base/support/result.h"
 
 #include <QByteArray>
@@ -26,7 +27,8 @@ struct HBaseServer {
     /// Compares the host, the port and the start time. The format of the znode is ignored.
     bool operator==(const HBaseServer &other) const
     {
-        return host == other.host && port == other.port && startTimeMs == other.startTimeMs;
+        return HostName(host) == other.host && port == other.port &&
+               startTimeMs == other.startTimeMs;
     }
 };
 

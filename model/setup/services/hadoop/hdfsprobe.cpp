@@ -333,9 +333,8 @@ void checkDataNodesReachable(ProbeRun &run, const NameNodeAddress &target)
                           Text::tr("Not tested: the NameNode's web pages do not list them"));
     QStringList failureSummaries(dataNodeAddresses.size());
     runInParallel(dataNodeAddresses.size(), [&](qsizetype i) {
-        const qsizetype colonIndex = dataNodeAddresses.at(i).lastIndexOf(u':');
-        ProbeSocket socket(run, dataNodeAddresses.at(i).left(colonIndex),
-                           dataNodeAddresses.at(i).sliced(colonIndex + 1).toInt());
+        const HostAndPort dataNode = readHost(dataNodeAddresses.at(i));
+        ProbeSocket socket(run, dataNode.name, dataNode.port);
         if (!socket.connectToHost())
             failureSummaries[i] = socket.fault(u"HDFS"_s).summary;
     });
@@ -377,14 +376,6 @@ void testNameNode(ProbeRun &run, const NameNodeAddress &target,
     checkDataNodesReachable(run, target);
 }
 
-/// Returns `host`, which QUrl has converted to lower case, as the plan's host names spell it.
-QString hostAsPlanned(const QString &host, const ClusterPlan &plan)
-{
-    const auto entry = std::ranges::find(
-        plan.hosts, host, [](const HostEntry &planned) { return planned.name.toLower(); });
-    return entry == plan.hosts.end() ? host : entry->name;
-}
-
 } // namespace
 
 QList<ProbeTask> hdfsTestTasks(const ProbeInput &input)
@@ -397,8 +388,7 @@ QList<ProbeTask> hdfsTestTasks(const ProbeInput &input)
     for (const QUrl &url : nameNodeUrls(store)) {
         if (url.isValid() && url.scheme() == "hdfs"_L1 && !url.host().isEmpty() &&
             url.path().size() <= 1)
-            nameNodes.append({hostAsPlanned(url.host(), input.plan), url.port(kDefaultNameNodePort),
-                              url.port() >= 0});
+            nameNodes.append({url.host(), url.port(kDefaultNameNodePort), url.port() >= 0});
     }
     QList<ProbeTask> tasks;
     for (qsizetype i = 0; i < nameNodes.size(); ++i) {

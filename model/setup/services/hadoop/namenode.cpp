@@ -29,10 +29,10 @@ QList<DataNode> parseDataNodes(const QByteArray &jmxResponse)
         const QJsonObject nodes =
             QJsonDocument::fromJson(jmxBean[field].toString().toUtf8()).object();
         for (const QJsonValue node : nodes) {
-            const QString address = node["xferaddr"_L1].toString();
-            if (!address.isEmpty() && !node["decommissioned"_L1].toBool() &&
+            const HostAndPort address = readHost(node["xferaddr"_L1].toString());
+            if (!address.name.isEmpty() && !node["decommissioned"_L1].toBool() &&
                 node["adminState"_L1] != "Decommissioned"_L1)
-                dataNodes.append({address.section(u':', 0, -2), address.section(u':', -1).toInt(),
+                dataNodes.append({address.name, address.port,
                                   field == "DeadNodes"_L1 || node["lastContact"_L1].toInt() >
                                                                  kMaxSecondsWithoutHeartbeat});
         }

@@ -48,17 +48,6 @@ ProbeError noQuorumError(const QString &server)
 
 } // namespace
 
-QStringList zooKeeperQuorumHosts(const EventStorePlan &store)
-{
-    QStringList quorum;
-    for (const QString &member : store.zookeeperQuorum) {
-        if (store.kind == EventStoreKind::HBase && !member.trimmed().isEmpty())
-            quorum.append(member.trimmed());
-    }
-    quorum.removeDuplicates();
-    return quorum;
-}
-
 QByteArray zooKeeperConnectRequest(int timeoutMs)
 {
     QByteArray request;

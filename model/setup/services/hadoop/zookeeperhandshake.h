@@ -23,10 +23,6 @@ struct ZooKeeperStatus {
     bool operator==(const ZooKeeperStatus &) const = default;
 };
 
-/// Returns the plan's ZooKeeper hosts without duplicates. Returns an empty list if the plan does
-/// not store events in HBase.
-QStringList zooKeeperQuorumHosts(const EventStorePlan &store);
-
 /// Returns a ZooKeeper connect request for a new session, including the length prefix.
 QByteArray zooKeeperConnectRequest(int timeoutMs);
 /// Decodes the length prefix of a ZooKeeper connect response, and returns the size in bytes. Fails

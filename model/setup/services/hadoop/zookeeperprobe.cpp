@@ -1,9 +1,9 @@
+#include "base/plan/zookeeper.h"
 #include "setup/services/probecatalog.h"
 
 #include "base/support/text.h"
 #include "setup/services/hadoop/zookeeperhandshake.h"
 #include "setup/services/hadoop/zookeepersession.h"
-#include "setup/services/hostaddress.h"
 
 #include <QSet>
 
@@ -85,14 +85,14 @@ void testQuorumMember(ProbeRun &run, const ZooKeeperQuorumMember &member)
         checkZooKeeperServerMode(run, member);
 }
 
-/// Returns the number of different ZooKeeper servers among the host names in `quorum`. Two names
-/// count as one server if `addressByHostName` maps them to the same IP address.
-qsizetype countDistinctServers(const QStringList &quorum,
-                               const QMap<QString, QString> &addressByHostName)
+/// Returns the number of different ZooKeeper servers in `quorum`. Two names count as one host if
+/// `addressByHostName` maps them to the same IP address.
+qsizetype countDistinctServers(const QList<HostAndPort> &quorum,
+                               const HostAddresses &addressByHostName)
 {
-    QSet<QString> addresses;
-    for (const QString &host : quorum)
-        addresses.insert(addressByHostName.value(host, host));
+    QSet<std::pair<QString, int>> addresses;
+    for (const auto &[name, port] : quorum)
+        addresses.insert({addressByHostName.value(name, name), port});
     return addresses.size();
 }
 
@@ -100,15 +100,14 @@ qsizetype countDistinctServers(const QStringList &quorum,
 
 QList<ProbeTask> zooKeeperTestTasks(const ProbeInput &input)
 {
-    const EventStorePlan &store = input.plan.eventStore;
-    const QStringList quorum = zooKeeperQuorumHosts(store);
-    const QMap<QString, QString> addressByHostName = plannedHostAddresses(input.plan);
+    const QList<HostAndPort> quorum = zooKeeperServers(input.plan.eventStore);
+    const HostAddresses addressByHostName = plannedHostAddresses(input.plan);
     const qsizetype quorumSize = countDistinctServers(quorum, addressByHostName);
     QList<ProbeTask> tasks;
-    for (const QString &host : quorum) {
-        const ZooKeeperQuorumMember member{host, store.zookeeperPort, quorumSize};
+    for (const HostAndPort &server : quorum) {
+        const ZooKeeperQuorumMember member{server.name, server.port, quorumSize};
         tasks.append({ServiceId::ZooKeeper,
-                      formatHostAndPort(host, member.port),
+                      server.text(),
                       u"eventStore/zookeeperQuorum"_s,
                       {CheckId::Server, CheckId::Session, CheckId::Role},
                       addressByHostName,

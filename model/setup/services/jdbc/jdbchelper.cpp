@@ -82,11 +82,11 @@ PlannedDatasource datasourceIn(const ProbeInput &server, const QString &database
 
 QString withPlannedAddresses(QString url, const ClusterPlan &plan)
 {
-    const QMap<QString, QString> addresses = plannedHostAddresses(plan);
+    const HostAddresses addresses = plannedHostAddresses(plan);
     for (const auto &[name, address] : addresses.asKeyValueRange()) {
         // A host follows "//", "@" or the comma of a list. A database can have the same name.
         const QRegularExpression host(
-            u"(?<=//|[@,])%1(?=[:/,;?\\\\]|$)"_s.arg(QRegularExpression::escape(name)),
+            u"(?<=//|[@,])%1(?=[:/,;?\\\\]|$)"_s.arg(QRegularExpression::escape(name.text())),
             QRegularExpression::CaseInsensitiveOption);
         url.replace(host, address);
     }
