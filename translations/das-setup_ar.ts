@@ -2704,14 +2704,6 @@
         <translation>أدخل مضيفات ZooKeeper</translation>
     </message>
     <message>
-        <source>Enter host names only</source>
-        <translation>أدخل أسماء المضيفات فقط</translation>
-    </message>
-    <message>
-        <source>Enter only the hosts. The port has its own field.</source>
-        <translation>أدخل المضيفات فقط. للمنفذ حقل خاص به.</translation>
-    </message>
-    <message>
         <source>The quorum contains a host twice</source>
         <translation>يحتوي النصاب على مضيف مكرر</translation>
     </message>
@@ -3809,10 +3801,6 @@
     <message>
         <source>DAS does not support it. Use an HBase whose hbase.security.authentication is simple</source>
         <translation>لا يدعمه DAS. استخدم HBase تكون فيه قيمة hbase.security.authentication هي simple</translation>
-    </message>
-    <message>
-        <source>Set eventStore/znodeParent in the plan file to the znode that HBase uses</source>
-        <translation>اضبط eventStore/znodeParent في ملف الخطة على znode التي يستخدمها HBase</translation>
     </message>
     <message>
         <source>not the address of a server of HBase</source>
@@ -11092,10 +11080,6 @@
         <translation>للاستغناء عن الرابط، أعطِ كل المحلّلات مجلد التثبيت نفسه</translation>
     </message>
     <message>
-        <source>Remove the port from %1</source>
-        <translation>أزل المنفذ من %1</translation>
-    </message>
-    <message>
         <source>The plan has no IP address for %1</source>
         <translation>لا تحتوي الخطة على عنوان IP لـ %1</translation>
     </message>
@@ -12272,10 +12256,6 @@
     <message>
         <source>Give the cluster its own key pair on the Security page, or run `das-setup keys`</source>
         <translation>امنح العنقود زوج مفاتيح خاصًا به في صفحة الأمان، أو شغّل `das-setup keys`</translation>
-    </message>
-    <message>
-        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. To keep them, remove registry/mount from the plan file.</source>
-        <translation>تُحلّ الخطة سجل الموارد المشترك محل السجلات المحلية. عندئذ يحذف الخادم الذي سبق أن عمل دون سجل الموارد المشترك لوحات معلوماته وإعداداته، ولا يستعيدها أي تراجع. للاحتفاظ بها، أزل registry/mount من ملف الخطة.</translation>
     </message>
     <message>
         <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the key first, copy the keystore from a node, or run `das-setup keys --from-nodes`.</source>
@@ -13719,14 +13699,6 @@
         <translation>ستُرسل كلمة مرور Subversion دون تشفير</translation>
     </message>
     <message>
-        <source>Use an https URL, or agree to plain HTTP. In the plan file, that is deploymentSync/allowPlainHttp.</source>
-        <translation>استخدم عنوان https، أو وافق على HTTP غير المشفّر. وهو في ملف الخطة deploymentSync/allowPlainHttp.</translation>
-    </message>
-    <message>
-        <source>Send it over plain HTTP</source>
-        <translation>أرسلها عبر HTTP غير المشفّر</translation>
-    </message>
-    <message>
         <source>%1 is too old for Connector/J 8. Without encryption, the nodes can use %2 and the URL parameters %3</source>
         <translation>%1 أقدم من أن يعمل مع Connector/J 8. دون تشفير يمكن للعقد استخدام %2 ومعاملات URL التالية %3</translation>
     </message>
@@ -13805,6 +13777,294 @@
     <message>
         <source>Check the server&apos;s certificate and tls_version, or replace sslMode with useSSL=false in the JDBC URL</source>
         <translation>تحقق من شهادة الخادم ومن tls_version، أو استبدل sslMode بـ useSSL=false في عنوان JDBC URL</translation>
+    </message>
+    <message>
+        <source>The files name no ZooKeeper quorum. Add hbase-site.xml.</source>
+        <translation>لا تذكر الملفات نصاب ZooKeeper. أضف hbase-site.xml.</translation>
+    </message>
+    <message>
+        <source>Takes the event store from Hadoop&apos;s site files, their folder or their zip</source>
+        <translation>يأخذ مخزن الأحداث من ملفات site الخاصة بـ Hadoop أو مجلدها أو ملفها المضغوط</translation>
+    </message>
+    <message>
+        <source>Its key in the plan is eventStore/znodeParent</source>
+        <translation>مفتاحه في الخطة هو eventStore/znodeParent</translation>
+    </message>
+    <message>
+        <source>The file is a certificate or a key, and not a keystore. Put both into one with openssl pkcs12 -export</source>
+        <translation>الملف شهادة أو مفتاح، وليس مخزن مفاتيح. اجمعهما في مخزن واحد باستخدام openssl pkcs12 -export</translation>
+    </message>
+    <message>
+        <source>has more than %L1 characters</source>
+        <translation>يحتوي على أكثر من %L1 حرف</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a pool setting.</source>
+        <translation>&quot;%1&quot; ليس من إعدادات مجمّع الاتصالات.</translation>
+    </message>
+    <message>
+        <source>The value &quot;%1&quot; of %2 is not valid.</source>
+        <translation>القيمة &quot;%1&quot; لـ %2 غير صالحة.</translation>
+    </message>
+    <message>
+        <source>The URL has no host, or no place for the name of a database</source>
+        <translation>لا يحتوي عنوان URL على مضيف، أو على موضع لاسم قاعدة بيانات</translation>
+    </message>
+    <message>
+        <source>Driver class</source>
+        <translation>صنف برنامج التشغيل</translation>
+    </message>
+    <message>
+        <source>Sets driverClassName in every datasource of this connection.</source>
+        <translation>يعيّن driverClassName في كل مصدر بيانات لهذا الاتصال.</translation>
+    </message>
+    <message>
+        <source>Sets these elements in every datasource of this connection. Enter each as name=value, separated by commas.</source>
+        <translation>يعيّن هذه العناصر في كل مصدر بيانات لهذا الاتصال. أدخل كلًّا منها بالصيغة name=value، وافصل بينها بفواصل.</translation>
+    </message>
+    <message>
+        <source>Decides what happens to the dashboards and settings that a node has in its local registry.</source>
+        <translation>يحدد ما يحدث للوحات المعلومات والإعدادات الموجودة في السجل المحلي للعقدة.</translation>
+    </message>
+    <message>
+        <source>&amp;ZooKeeper quorum</source>
+        <translation>نصاب ZooKeeper(&amp;Z)</translation>
+    </message>
+    <message>
+        <source>Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the hosts with commas. Each may have a port.</source>
+        <translation>يعيّن hbase.zookeeper.quorum في analytics-datasources.xml. افصل بين المضيفين بفواصل. يمكن أن يكون لكل منها منفذ.</translation>
+    </message>
+    <message>
+        <source>ZooKeeper path</source>
+        <translation>مسار ZooKeeper</translation>
+    </message>
+    <message>
+        <source>Where HBase keeps its state in ZooKeeper, usually /hbase. Sets zookeeper.znode.parent in analytics-datasources.xml.</source>
+        <translation>الموضع الذي يحفظ فيه HBase حالته في ZooKeeper، وهو عادة /hbase. يعيّن zookeeper.znode.parent في analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>Send the password without encryption</source>
+        <translation>إرسال كلمة المرور دون تشفير</translation>
+    </message>
+    <message>
+        <source>With an http:// URL, anybody on the network can read the password.</source>
+        <translation>مع عنوان http:// يمكن لأي شخص على الشبكة قراءة كلمة المرور.</translation>
+    </message>
+    <message>
+        <source>is incomplete, or has no core-site.xml, hdfs-site.xml or hbase-site.xml</source>
+        <translation>غير مكتمل، أو لا يحتوي على core-site.xml أو hdfs-site.xml أو hbase-site.xml</translation>
+    </message>
+    <message>
+        <source>has more than %1 site files; choose those of one cluster</source>
+        <translation>يحتوي على أكثر من %1 من ملفات site؛ اختر ملفات عنقود واحد</translation>
+    </message>
+    <message>
+        <source>The text has more than %L1 characters.</source>
+        <translation>يحتوي النص على أكثر من %L1 حرف.</translation>
+    </message>
+    <message>
+        <source>A &lt;property&gt; in the text is incomplete. Copy the whole file.</source>
+        <translation>أحد عناصر &lt;property&gt; في النص غير مكتمل. انسخ الملف كاملًا.</translation>
+    </message>
+    <message>
+        <source>another %1 has a different %2; choose the files of one cluster</source>
+        <translation>يحتوي ملف %1 آخر على قيمة مختلفة لـ %2؛ اختر ملفات عنقود واحد</translation>
+    </message>
+    <message>
+        <source>%1 uses %2, which these files do not define</source>
+        <translation>تستخدم %1 المتغير %2 الذي لا تعرّفه هذه الملفات</translation>
+    </message>
+    <message>
+        <source>%1 has too many variables, or refers to itself</source>
+        <translation>تحتوي %1 على متغيرات كثيرة جدًا، أو تشير إلى نفسها</translation>
+    </message>
+    <message>
+        <source>is larger than 1 MB, so it is not a site file of Hadoop</source>
+        <translation>أكبر من 1 ميغابايت، فهو ليس ملف site لـ Hadoop</translation>
+    </message>
+    <message>
+        <source>is not a site file of Hadoop, such as hbase-site.xml</source>
+        <translation>ليس ملف site لـ Hadoop مثل hbase-site.xml</translation>
+    </message>
+    <message>
+        <source>The files name neither a ZooKeeper quorum nor an HDFS. Ask for hbase-site.xml, core-site.xml and hdfs-site.xml.</source>
+        <translation>لا تذكر الملفات نصاب ZooKeeper ولا HDFS. اطلب hbase-site.xml و core-site.xml و hdfs-site.xml.</translation>
+    </message>
+    <message>
+        <source>The files ask for Kerberos, which DAS does not support. The nodes cannot use this cluster.</source>
+        <translation>تطلب الملفات Kerberos الذي لا يدعمه DAS. لا يمكن للعقد استخدام هذا العنقود.</translation>
+    </message>
+    <message>
+        <source>The files include %1, which was not read.</source>
+        <translation>تضمّن الملفات %1 الذي لم يُقرأ.</translation>
+    </message>
+    <message>
+        <source>The quorum of these files is localhost, which works only on the host of HBase. Enter the name of that host.</source>
+        <translation>النصاب في هذه الملفات هو localhost، ولا يعمل إلا على مضيف HBase. أدخل اسم ذلك المضيف.</translation>
+    </message>
+    <message>
+        <source>If %1 is a nameservice, add hdfs-site.xml, which names its NameNodes.</source>
+        <translation>إذا كان %1 خدمة أسماء، فأضف hdfs-site.xml الذي يذكر خوادم NameNode التابعة لها.</translation>
+    </message>
+    <message>
+        <source>The text has no row with the name and the IP address of a host.</source>
+        <translation>لا يحتوي النص على صف فيه اسم مضيف وعنوان IP الخاص به.</translation>
+    </message>
+    <message>
+        <source>The text has no column with the names, addresses or roles of nodes.</source>
+        <translation>لا يحتوي النص على عمود بأسماء العقد أو عناوينها أو أدوارها.</translation>
+    </message>
+    <message>
+        <source>The table has several columns of addresses. Copy only the one at which the nodes reach each other, or give it the heading &quot;Address&quot;.</source>
+        <translation>يحتوي الجدول على عدة أعمدة للعناوين. انسخ فقط العمود الذي تتواصل العقد عبره، أو اجعل عنوانه &quot;Address&quot;.</translation>
+    </message>
+    <message>
+        <source>The table has more than %L1 rows.</source>
+        <translation>يحتوي الجدول على أكثر من %L1 صف.</translation>
+    </message>
+    <message>
+        <source>The table has more than %L1 columns.</source>
+        <translation>يحتوي الجدول على أكثر من %L1 عمود.</translation>
+    </message>
+    <message>
+        <source>is not a text file. Save it as CSV, or copy its cells</source>
+        <translation>ليس ملفًا نصيًا. احفظه بصيغة CSV، أو انسخ خلاياه</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other rows were not taken.</source>
+        <translation>
+            <numerusform>الصفوف الأخرى التي لم تؤخذ: %n.</numerusform>
+            <numerusform>الصفوف الأخرى التي لم تؤخذ: %n.</numerusform>
+            <numerusform>الصفوف الأخرى التي لم تؤخذ: %n.</numerusform>
+            <numerusform>الصفوف الأخرى التي لم تؤخذ: %n.</numerusform>
+            <numerusform>الصفوف الأخرى التي لم تؤخذ: %n.</numerusform>
+            <numerusform>الصفوف الأخرى التي لم تؤخذ: %n.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. To keep them, change the registry mount on the Databases page (registry/mount).</source>
+        <translation>تستبدل الخطة السجلات المحلية بالسجل المشترك. عندئذ يحذف الخادم الذي عمل دون السجل المشترك لوحات معلوماته وإعداداته، ولا يستعيدها أي تراجع. للاحتفاظ بها، غيّر طريقة ربط السجل في صفحة قواعد البيانات (registry/mount).</translation>
+    </message>
+    <message>
+        <source>Enter each server as host or host:port</source>
+        <translation>أدخل كل خادم بالصيغة host أو host:port</translation>
+    </message>
+    <message>
+        <source>Use %1 as the ZooKeeper path</source>
+        <translation>استخدام %1 مسارًا لـ ZooKeeper</translation>
+    </message>
+    <message>
+        <source>The URL contains a password</source>
+        <translation>يحتوي عنوان URL على كلمة مرور</translation>
+    </message>
+    <message>
+        <source>Move it to the field User</source>
+        <translation>نقله إلى حقل المستخدم</translation>
+    </message>
+    <message>
+        <source>Use an https URL, or agree to plain HTTP (deploymentSync/allowPlainHttp).</source>
+        <translation>استخدم عنوان https، أو وافق على HTTP غير المشفر (deploymentSync/allowPlainHttp).</translation>
+    </message>
+    <message>
+        <source>Enter the ZooKeeper path that HBase uses</source>
+        <translation>أدخل مسار ZooKeeper الذي يستخدمه HBase</translation>
+    </message>
+    <message>
+        <source>complete URL</source>
+        <translation>عنوان URL الكامل</translation>
+    </message>
+    <message>
+        <source>parameters</source>
+        <translation>المعاملات</translation>
+    </message>
+    <message>
+        <source>server</source>
+        <translation>الخادم</translation>
+    </message>
+    <message>
+        <source>Read from the pasted properties</source>
+        <translation>قُرئ من الخصائص الملصقة</translation>
+    </message>
+    <message>
+        <source>Read from %1</source>
+        <translation>قُرئ من %1</translation>
+    </message>
+    <message>
+        <source>The files name no HDFS. Add core-site.xml.</source>
+        <translation>لا تذكر الملفات HDFS. أضف core-site.xml.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n host names taken</source>
+        <translation>
+            <numerusform>أسماء المضيفين المأخوذة: %n</numerusform>
+            <numerusform>أسماء المضيفين المأخوذة: %n</numerusform>
+            <numerusform>أسماء المضيفين المأخوذة: %n</numerusform>
+            <numerusform>أسماء المضيفين المأخوذة: %n</numerusform>
+            <numerusform>أسماء المضيفين المأخوذة: %n</numerusform>
+            <numerusform>أسماء المضيفين المأخوذة: %n</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rows taken</source>
+        <translation>
+            <numerusform>الصفوف المأخوذة: %n</numerusform>
+            <numerusform>الصفوف المأخوذة: %n</numerusform>
+            <numerusform>الصفوف المأخوذة: %n</numerusform>
+            <numerusform>الصفوف المأخوذة: %n</numerusform>
+            <numerusform>الصفوف المأخوذة: %n</numerusform>
+            <numerusform>الصفوف المأخوذة: %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Allow HTTP</source>
+        <translation>السماح بـ HTTP</translation>
+    </message>
+    <message>
+        <source>Select the cell for this value.</source>
+        <translation>حدد الخلية لهذه القيمة.</translation>
+    </message>
+    <message>
+        <source>The text has no URL for this page.</source>
+        <translation>لا يحتوي النص على عنوان URL لهذه الصفحة.</translation>
+    </message>
+    <message>
+        <source>The text has several URLs. Copy only one of them.</source>
+        <translation>يحتوي النص على عدة عناوين URL. انسخ واحدًا منها فقط.</translation>
+    </message>
+    <message>
+        <source>These are no roles: %1.</source>
+        <translation>هذه ليست أدوارًا: %1.</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>العمود %1</translation>
+    </message>
+    <message>
+        <source>Not taken: %1.</source>
+        <translation>لم يؤخذ: %1.</translation>
+    </message>
+    <message>
+        <source>The database %1 was not taken, because the cluster needs several.</source>
+        <translation>لم تؤخذ قاعدة البيانات %1 لأن العنقود يحتاج إلى عدة قواعد.</translation>
+    </message>
+    <message>
+        <source>The user %1 was not taken, because the cluster needs several.</source>
+        <translation>لم يؤخذ المستخدم %1 لأن العنقود يحتاج إلى عدة مستخدمين.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The quorum has %n servers, and the ZooKeeper path is %1.</source>
+        <translation>
+            <numerusform>عدد خوادم النصاب: %n، ومسار ZooKeeper هو %1.</numerusform>
+            <numerusform>عدد خوادم النصاب: %n، ومسار ZooKeeper هو %1.</numerusform>
+            <numerusform>عدد خوادم النصاب: %n، ومسار ZooKeeper هو %1.</numerusform>
+            <numerusform>عدد خوادم النصاب: %n، ومسار ZooKeeper هو %1.</numerusform>
+            <numerusform>عدد خوادم النصاب: %n، ومسار ZooKeeper هو %1.</numerusform>
+            <numerusform>عدد خوادم النصاب: %n، ومسار ZooKeeper هو %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Taken: %1</source>
+        <translation>أُخذ: %1</translation>
     </message>
 </context>
 <context>
@@ -14647,6 +14907,26 @@ before: %2</source>
         <source>Local registry of each node</source>
         <translation>سجل الموارد المحلي لكل عقدة</translation>
     </message>
+    <message>
+        <source>Schema</source>
+        <translation>المخطط</translation>
+    </message>
+    <message>
+        <source>The schema with the tables, on PostgreSQL. Leave it empty for the default.</source>
+        <translation>المخطط الذي يحتوي على الجداول في PostgreSQL. اتركه فارغًا لاستخدام الافتراضي.</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>The complete JDBC URL of this database. Leave it empty to use the connection.</source>
+        <translation>عنوان JDBC URL الكامل لقاعدة البيانات هذه. اتركه فارغًا لاستخدام الاتصال.</translation>
+    </message>
+    <message>
+        <source>change of a database</source>
+        <translation>تغيير قاعدة بيانات</translation>
+    </message>
 </context>
 <context>
     <name>das::DatabasesPage</name>
@@ -14768,18 +15048,6 @@ before: %2</source>
         <translation>أنشئ الجداول باستخدام %1 من الرزم.</translation>
     </message>
     <message>
-        <source>Most clusters need only one database server. Enter its host, user and password. The connection is tested when you leave a field, and the test changes nothing. A changed address gets the password only when you click &quot;Sign in&quot;.
-
-&quot;Create&quot; adds the missing databases and their tables, and changes nothing else.
-
-If the databases are on several servers, add connections under &quot;More options&quot;.</source>
-        <translation>تحتاج معظم العناقيد إلى خادم قواعد بيانات واحد فقط. أدخل المضيف والمستخدم وكلمة المرور. يُختبر الاتصال عند مغادرة حقل، ولا يغيّر الاختبار شيئًا. لا تُرسل كلمة المرور إلى عنوان تغيّر إلا عندما تنقر «تسجيل الدخول».
-
-يضيف «إنشاء» قواعد البيانات الناقصة وجداولها، ولا يغيّر شيئًا آخر.
-
-إذا كانت قواعد البيانات على عدة خوادم، فأضف اتصالات تحت «خيارات إضافية».</translation>
-    </message>
-    <message>
         <source>Hide tabl&amp;e</source>
         <translation>إخفاء الجدول(&amp;E)</translation>
     </message>
@@ -14816,6 +15084,26 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>&amp;Create databases</source>
         <translation>إنشاء قواعد البيانات(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Most clusters need only one database server. Enter its host, user and password, or paste its JDBC URL into any field. The connection is tested when you leave a field, and the test changes nothing. A changed address gets the password only when you click &quot;Sign in&quot;.
+
+&quot;Create&quot; adds the missing databases and their tables, and changes nothing else.
+
+If the databases are on several servers, add connections under &quot;More options&quot;.</source>
+        <translation>تحتاج معظم العناقيد إلى خادم قواعد بيانات واحد فقط. أدخل المضيف والمستخدم وكلمة المرور. يُختبر الاتصال عند مغادرة حقل، ولا يغيّر الاختبار شيئًا. لا تُرسل كلمة المرور إلى عنوان تغيّر إلا عندما تنقر «تسجيل الدخول». يمكنك أيضًا لصق عنوان JDBC URL في أي حقل.
+
+يضيف «إنشاء» قواعد البيانات الناقصة وجداولها، ولا يغيّر شيئًا آخر.
+
+إذا كانت قواعد البيانات على عدة خوادم، فأضف اتصالات تحت «خيارات إضافية».</translation>
+    </message>
+    <message>
+        <source>Hide the local registries</source>
+        <translation>إخفاء السجلات المحلية</translation>
+    </message>
+    <message>
+        <source>Delete the local registries</source>
+        <translation>حذف السجلات المحلية</translation>
     </message>
 </context>
 <context>
@@ -15146,6 +15434,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>change of the SVN client libraries</source>
         <translation>تغيير مكتبات عميل SVN</translation>
     </message>
+    <message>
+        <source>repository</source>
+        <translation>المستودع</translation>
+    </message>
 </context>
 <context>
     <name>das::DeviationList</name>
@@ -15276,20 +15568,8 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>يستخدم الخادم المحدد في صفحة قواعد البيانات.</translation>
     </message>
     <message>
-        <source>&amp;ZooKeeper quorum</source>
-        <translation>نصاب ZooKeeper(&amp;Z)</translation>
-    </message>
-    <message>
-        <source>change of the ZooKeeper quorum</source>
-        <translation>تغيير نصاب ZooKeeper</translation>
-    </message>
-    <message>
         <source>change of the event store</source>
         <translation>تغيير مخزن الأحداث</translation>
-    </message>
-    <message>
-        <source>Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the hosts with commas.</source>
-        <translation>يعيّن hbase.zookeeper.quorum في analytics-datasources.xml. افصل بين المضيفات بفواصل.</translation>
     </message>
     <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
@@ -15316,8 +15596,28 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>تُحذف الأحداث ونتائج Spark الأقدم نهائيًا كل يوم.</translation>
     </message>
     <message>
-        <source>ZooKeeper port, HBase master, host names</source>
-        <translation>منفذ ZooKeeper، وخادم HBase الرئيسي، وأسماء المضيفات</translation>
+        <source>Drop or paste Hadoop&apos;s files</source>
+        <translation>أفلت ملفات Hadoop أو الصقها</translation>
+    </message>
+    <message>
+        <source>hbase-site.xml, core-site.xml and hdfs-site.xml, or their zip</source>
+        <translation>hbase-site.xml و core-site.xml و hdfs-site.xml، أو ملفها المضغوط</translation>
+    </message>
+    <message>
+        <source>Choose Hadoop&apos;s files</source>
+        <translation>اختيار ملفات Hadoop</translation>
+    </message>
+    <message>
+        <source>Site files and their archives (*.xml *.zip *.tar.gz *.tgz)</source>
+        <translation>ملفات site وأرشيفاتها (*.xml *.zip *.tar.gz *.tgz)</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port and path, HBase master, host names</source>
+        <translation>منفذ ZooKeeper ومساره، وخادم HBase الرئيسي، وأسماء المضيفين</translation>
+    </message>
+    <message>
+        <source>optional: %1</source>
+        <translation>اختياري: %1</translation>
     </message>
 </context>
 <context>
@@ -15832,6 +16132,45 @@ If the databases are on several servers, add connections under &quot;More option
             <numerusform>استُورد هذا العنقود من %n مجلد تثبيت: %1.</numerusform>
             <numerusform>استُورد هذا العنقود من %n مجلد تثبيت: %1.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::InputBar</name>
+    <message>
+        <source>user</source>
+        <translation>المستخدم</translation>
+    </message>
+    <message>
+        <source>password</source>
+        <translation>كلمة المرور</translation>
+    </message>
+    <message>
+        <source>Taken from the URL: %1</source>
+        <translation>أُخذ من عنوان URL: %1</translation>
+    </message>
+    <message>
+        <source>Not taken, because a plan contains no secrets: %1.</source>
+        <translation>لم يؤخذ لأن الخطة لا تحتوي على أسرار: %1.</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>اختيار...</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>تراجع</translation>
+    </message>
+    <message>
+        <source>pasted values</source>
+        <translation>القيم الملصقة</translation>
+    </message>
+    <message>
+        <source>Nothing was taken</source>
+        <translation>لم يؤخذ شيء</translation>
+    </message>
+    <message>
+        <source>The URL has no password, so check the user and the password.</source>
+        <translation>لا يحتوي عنوان URL على كلمة مرور، فتحقق من المستخدم وكلمة المرور.</translation>
     </message>
 </context>
 <context>
@@ -16728,10 +17067,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>على كل عقدة، يؤدي هذا الرابط إلى مجلد التثبيت.</translation>
     </message>
     <message>
-        <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
-        <translation>صف لكل عقدة. إدخال مدى مثل ‎192.0.2.[21-27]‎ في خلية يملأ الصفوف التي تحتها.</translation>
-    </message>
-    <message>
         <source>No load balancer</source>
         <translation>بلا موازن أحمال</translation>
     </message>
@@ -16794,6 +17129,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Show ports, names and heap</source>
         <translation>عرض المنافذ والأسماء والكومة</translation>
+    </message>
+    <message>
+        <source>One row per node. Paste a spreadsheet, or type a range such as 192.0.2.[21-27] to fill the rows.</source>
+        <translation>صف لكل عقدة. الصق جدول بيانات، أو اكتب نطاقًا مثل 192.0.2.[21-27] لملء الصفوف.</translation>
     </message>
 </context>
 <context>
@@ -17947,10 +18286,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>تحرير URL(&amp;L)</translation>
     </message>
     <message>
-        <source>Add URL parameters, or paste a JDBC URL</source>
-        <translation>أضف معاملات URL، أو الصق عنوان JDBC URL</translation>
-    </message>
-    <message>
         <source>change to host and port</source>
         <translation>التبديل إلى المضيف والمنفذ</translation>
     </message>
@@ -17977,6 +18312,18 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Driver, URL, separate users, another server</source>
         <translation>برنامج التشغيل، URL، مستخدمون منفصلون، خادم آخر</translation>
+    </message>
+    <message>
+        <source>optional: %1</source>
+        <translation>اختياري: %1</translation>
+    </message>
+    <message>
+        <source>A host, or a JDBC URL</source>
+        <translation>مضيف أو عنوان JDBC URL</translation>
+    </message>
+    <message>
+        <source>Add URL parameters</source>
+        <translation>إضافة معاملات URL</translation>
     </message>
 </context>
 <context>

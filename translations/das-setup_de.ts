@@ -2704,14 +2704,6 @@
         <translation>Geben Sie die ZooKeeper-Hosts ein</translation>
     </message>
     <message>
-        <source>Enter host names only</source>
-        <translation>Geben Sie nur Hostnamen ein</translation>
-    </message>
-    <message>
-        <source>Enter only the hosts. The port has its own field.</source>
-        <translation>Geben Sie nur die Hosts ein. Für den Port gibt es ein eigenes Feld.</translation>
-    </message>
-    <message>
         <source>The quorum contains a host twice</source>
         <translation>Das Quorum enthält einen Host doppelt</translation>
     </message>
@@ -3805,10 +3797,6 @@
     <message>
         <source>DAS does not support it. Use an HBase whose hbase.security.authentication is simple</source>
         <translation>DAS unterstützt dies nicht. Verwenden Sie ein HBase, bei dem hbase.security.authentication auf simple steht</translation>
-    </message>
-    <message>
-        <source>Set eventStore/znodeParent in the plan file to the znode that HBase uses</source>
-        <translation>Setzen Sie eventStore/znodeParent in der Plandatei auf den Znode, den HBase verwendet</translation>
     </message>
     <message>
         <source>not the address of a server of HBase</source>
@@ -10948,10 +10936,6 @@
         <translation>Damit kein Link nötig ist, geben Sie allen Analyzern denselben Installationsordner</translation>
     </message>
     <message>
-        <source>Remove the port from %1</source>
-        <translation>Entfernen Sie den Port aus %1</translation>
-    </message>
-    <message>
         <source>The plan has no IP address for %1</source>
         <translation>Der Plan hat keine IP-Adresse für %1</translation>
     </message>
@@ -12088,10 +12072,6 @@
     <message>
         <source>Give the cluster its own key pair on the Security page, or run `das-setup keys`</source>
         <translation>Geben Sie dem Cluster auf der Seite „Sicherheit“ ein eigenes Schlüsselpaar oder führen Sie `das-setup keys` aus</translation>
-    </message>
-    <message>
-        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. To keep them, remove registry/mount from the plan file.</source>
-        <translation>Der Plan ersetzt die lokalen Registrys durch die gemeinsame. Ein Server, der schon ohne die gemeinsame Registry gelaufen ist, löscht dann seine Dashboards und Einstellungen, und kein Rückgängigmachen stellt sie wieder her. Um sie zu behalten, entfernen Sie registry/mount aus der Plandatei.</translation>
     </message>
     <message>
         <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the key first, copy the keystore from a node, or run `das-setup keys --from-nodes`.</source>
@@ -13527,14 +13507,6 @@
         <translation>Das Subversion-Passwort würde unverschlüsselt gesendet</translation>
     </message>
     <message>
-        <source>Use an https URL, or agree to plain HTTP. In the plan file, that is deploymentSync/allowPlainHttp.</source>
-        <translation>Verwenden Sie eine https-URL oder stimmen Sie unverschlüsseltem HTTP zu. In der Plandatei ist das deploymentSync/allowPlainHttp.</translation>
-    </message>
-    <message>
-        <source>Send it over plain HTTP</source>
-        <translation>Unverschlüsselt über HTTP senden</translation>
-    </message>
-    <message>
         <source>%1 is too old for Connector/J 8. Without encryption, the nodes can use %2 and the URL parameters %3</source>
         <translation>%1 ist zu alt für Connector/J 8. Ohne Verschlüsselung können die Knoten %2 und die URL-Parameter %3 verwenden</translation>
     </message>
@@ -13613,6 +13585,278 @@
     <message>
         <source>Check the server&apos;s certificate and tls_version, or replace sslMode with useSSL=false in the JDBC URL</source>
         <translation>Prüfen Sie Zertifikat und tls_version des Servers oder ersetzen Sie in der JDBC-URL sslMode durch useSSL=false</translation>
+    </message>
+    <message>
+        <source>The files name no ZooKeeper quorum. Add hbase-site.xml.</source>
+        <translation>Die Dateien nennen kein ZooKeeper-Quorum. Fügen Sie hbase-site.xml hinzu.</translation>
+    </message>
+    <message>
+        <source>Takes the event store from Hadoop&apos;s site files, their folder or their zip</source>
+        <translation>Übernimmt den Ereignisspeicher aus den Site-Dateien von Hadoop, ihrem Ordner oder ihrem Zip</translation>
+    </message>
+    <message>
+        <source>Its key in the plan is eventStore/znodeParent</source>
+        <translation>Sein Schlüssel im Plan ist eventStore/znodeParent</translation>
+    </message>
+    <message>
+        <source>The file is a certificate or a key, and not a keystore. Put both into one with openssl pkcs12 -export</source>
+        <translation>Die Datei ist ein Zertifikat oder ein Schlüssel, kein Keystore. Fassen Sie beide mit openssl pkcs12 -export zu einem zusammen</translation>
+    </message>
+    <message>
+        <source>has more than %L1 characters</source>
+        <translation>hat mehr als %L1 Zeichen</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a pool setting.</source>
+        <translation>„%1“ ist keine Pool-Einstellung.</translation>
+    </message>
+    <message>
+        <source>The value &quot;%1&quot; of %2 is not valid.</source>
+        <translation>Der Wert „%1“ von %2 ist ungültig.</translation>
+    </message>
+    <message>
+        <source>The URL has no host, or no place for the name of a database</source>
+        <translation>Die URL hat keinen Host oder keinen Platz für den Namen einer Datenbank</translation>
+    </message>
+    <message>
+        <source>Driver class</source>
+        <translation>Treiberklasse</translation>
+    </message>
+    <message>
+        <source>Sets driverClassName in every datasource of this connection.</source>
+        <translation>Setzt driverClassName in jeder Datasource dieser Verbindung.</translation>
+    </message>
+    <message>
+        <source>Sets these elements in every datasource of this connection. Enter each as name=value, separated by commas.</source>
+        <translation>Setzt diese Elemente in jeder Datasource dieser Verbindung. Geben Sie sie als Name=Wert ein, getrennt durch Kommas.</translation>
+    </message>
+    <message>
+        <source>Decides what happens to the dashboards and settings that a node has in its local registry.</source>
+        <translation>Bestimmt, was mit den Dashboards und Einstellungen in der lokalen Registry eines Knotens geschieht.</translation>
+    </message>
+    <message>
+        <source>&amp;ZooKeeper quorum</source>
+        <translation>&amp;ZooKeeper-Quorum</translation>
+    </message>
+    <message>
+        <source>Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the hosts with commas. Each may have a port.</source>
+        <translation>Setzt hbase.zookeeper.quorum in analytics-datasources.xml. Trennen Sie die Hosts mit Kommas. Jeder darf einen Port haben.</translation>
+    </message>
+    <message>
+        <source>ZooKeeper path</source>
+        <translation>ZooKeeper-Pfad</translation>
+    </message>
+    <message>
+        <source>Where HBase keeps its state in ZooKeeper, usually /hbase. Sets zookeeper.znode.parent in analytics-datasources.xml.</source>
+        <translation>Wo HBase seinen Zustand in ZooKeeper ablegt, meist /hbase. Setzt zookeeper.znode.parent in analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>Send the password without encryption</source>
+        <translation>Passwort unverschlüsselt senden</translation>
+    </message>
+    <message>
+        <source>With an http:// URL, anybody on the network can read the password.</source>
+        <translation>Bei einer URL mit http:// kann jeder im Netz das Passwort mitlesen.</translation>
+    </message>
+    <message>
+        <source>is incomplete, or has no core-site.xml, hdfs-site.xml or hbase-site.xml</source>
+        <translation>ist unvollständig oder enthält keine core-site.xml, hdfs-site.xml oder hbase-site.xml</translation>
+    </message>
+    <message>
+        <source>has more than %1 site files; choose those of one cluster</source>
+        <translation>hat mehr als %1 Site-Dateien; wählen Sie die eines einzigen Clusters</translation>
+    </message>
+    <message>
+        <source>The text has more than %L1 characters.</source>
+        <translation>Der Text hat mehr als %L1 Zeichen.</translation>
+    </message>
+    <message>
+        <source>A &lt;property&gt; in the text is incomplete. Copy the whole file.</source>
+        <translation>Ein &lt;property&gt; im Text ist unvollständig. Kopieren Sie die ganze Datei.</translation>
+    </message>
+    <message>
+        <source>another %1 has a different %2; choose the files of one cluster</source>
+        <translation>eine andere %1 hat einen anderen Wert für %2; wählen Sie die Dateien eines einzigen Clusters</translation>
+    </message>
+    <message>
+        <source>%1 uses %2, which these files do not define</source>
+        <translation>%1 verwendet %2, das diese Dateien nicht definieren</translation>
+    </message>
+    <message>
+        <source>%1 has too many variables, or refers to itself</source>
+        <translation>%1 hat zu viele Variablen oder verweist auf sich selbst</translation>
+    </message>
+    <message>
+        <source>is larger than 1 MB, so it is not a site file of Hadoop</source>
+        <translation>ist größer als 1 MB und daher keine Site-Datei von Hadoop</translation>
+    </message>
+    <message>
+        <source>is not a site file of Hadoop, such as hbase-site.xml</source>
+        <translation>ist keine Site-Datei von Hadoop wie hbase-site.xml</translation>
+    </message>
+    <message>
+        <source>The files name neither a ZooKeeper quorum nor an HDFS. Ask for hbase-site.xml, core-site.xml and hdfs-site.xml.</source>
+        <translation>Die Dateien nennen weder ein ZooKeeper-Quorum noch ein HDFS. Bitten Sie um hbase-site.xml, core-site.xml und hdfs-site.xml.</translation>
+    </message>
+    <message>
+        <source>The files ask for Kerberos, which DAS does not support. The nodes cannot use this cluster.</source>
+        <translation>Die Dateien verlangen Kerberos, das DAS nicht unterstützt. Die Knoten können diesen Cluster nicht verwenden.</translation>
+    </message>
+    <message>
+        <source>The files include %1, which was not read.</source>
+        <translation>Die Dateien binden %1 ein, was nicht gelesen wurde.</translation>
+    </message>
+    <message>
+        <source>The quorum of these files is localhost, which works only on the host of HBase. Enter the name of that host.</source>
+        <translation>Das Quorum dieser Dateien ist localhost, was nur auf dem Host von HBase funktioniert. Geben Sie den Namen dieses Hosts ein.</translation>
+    </message>
+    <message>
+        <source>If %1 is a nameservice, add hdfs-site.xml, which names its NameNodes.</source>
+        <translation>Wenn %1 ein Nameservice ist, fügen Sie hdfs-site.xml hinzu, die seine NameNodes nennt.</translation>
+    </message>
+    <message>
+        <source>The text has no row with the name and the IP address of a host.</source>
+        <translation>Der Text hat keine Zeile mit dem Namen und der IP-Adresse eines Hosts.</translation>
+    </message>
+    <message>
+        <source>The text has no column with the names, addresses or roles of nodes.</source>
+        <translation>Der Text hat keine Spalte mit Namen, Adressen oder Rollen von Knoten.</translation>
+    </message>
+    <message>
+        <source>The table has several columns of addresses. Copy only the one at which the nodes reach each other, or give it the heading &quot;Address&quot;.</source>
+        <translation>Die Tabelle hat mehrere Spalten mit Adressen. Kopieren Sie nur die, unter der sich die Knoten erreichen, oder geben Sie ihr die Überschrift „Address“.</translation>
+    </message>
+    <message>
+        <source>The table has more than %L1 rows.</source>
+        <translation>Die Tabelle hat mehr als %L1 Zeilen.</translation>
+    </message>
+    <message>
+        <source>The table has more than %L1 columns.</source>
+        <translation>Die Tabelle hat mehr als %L1 Spalten.</translation>
+    </message>
+    <message>
+        <source>is not a text file. Save it as CSV, or copy its cells</source>
+        <translation>ist keine Textdatei. Speichern Sie sie als CSV, oder kopieren Sie ihre Zellen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other rows were not taken.</source>
+        <translation>
+            <numerusform>%n weitere Zeile wurde nicht übernommen.</numerusform>
+            <numerusform>%n weitere Zeilen wurden nicht übernommen.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. To keep them, change the registry mount on the Databases page (registry/mount).</source>
+        <translation>Der Plan ersetzt die lokalen Registrys durch die gemeinsame. Ein Server, der schon ohne die gemeinsame Registry gelaufen ist, löscht dann seine Dashboards und Einstellungen, und kein Rückgängigmachen stellt sie wieder her. Um sie zu behalten, ändern Sie den Registry-Mount auf der Seite Datenbanken (registry/mount).</translation>
+    </message>
+    <message>
+        <source>Enter each server as host or host:port</source>
+        <translation>Geben Sie jeden Server als Host oder Host:Port ein</translation>
+    </message>
+    <message>
+        <source>Use %1 as the ZooKeeper path</source>
+        <translation>%1 als ZooKeeper-Pfad verwenden</translation>
+    </message>
+    <message>
+        <source>The URL contains a password</source>
+        <translation>Die URL enthält ein Passwort</translation>
+    </message>
+    <message>
+        <source>Move it to the field User</source>
+        <translation>In das Feld Benutzer verschieben</translation>
+    </message>
+    <message>
+        <source>Use an https URL, or agree to plain HTTP (deploymentSync/allowPlainHttp).</source>
+        <translation>Verwenden Sie eine https-URL oder stimmen Sie unverschlüsseltem HTTP zu (deploymentSync/allowPlainHttp).</translation>
+    </message>
+    <message>
+        <source>Enter the ZooKeeper path that HBase uses</source>
+        <translation>Geben Sie den ZooKeeper-Pfad ein, den HBase verwendet</translation>
+    </message>
+    <message>
+        <source>complete URL</source>
+        <translation>vollständige URL</translation>
+    </message>
+    <message>
+        <source>parameters</source>
+        <translation>Parameter</translation>
+    </message>
+    <message>
+        <source>server</source>
+        <translation>Server</translation>
+    </message>
+    <message>
+        <source>Read from the pasted properties</source>
+        <translation>Aus den eingefügten Eigenschaften gelesen</translation>
+    </message>
+    <message>
+        <source>Read from %1</source>
+        <translation>Gelesen aus %1</translation>
+    </message>
+    <message>
+        <source>The files name no HDFS. Add core-site.xml.</source>
+        <translation>Die Dateien nennen kein HDFS. Fügen Sie core-site.xml hinzu.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n host names taken</source>
+        <translation>
+            <numerusform>%n Hostname übernommen</numerusform>
+            <numerusform>%n Hostnamen übernommen</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rows taken</source>
+        <translation>
+            <numerusform>%n Zeile übernommen</numerusform>
+            <numerusform>%n Zeilen übernommen</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Allow HTTP</source>
+        <translation>HTTP erlauben</translation>
+    </message>
+    <message>
+        <source>Select the cell for this value.</source>
+        <translation>Wählen Sie die Zelle für diesen Wert.</translation>
+    </message>
+    <message>
+        <source>The text has no URL for this page.</source>
+        <translation>Der Text enthält keine URL für diese Seite.</translation>
+    </message>
+    <message>
+        <source>The text has several URLs. Copy only one of them.</source>
+        <translation>Der Text enthält mehrere URLs. Kopieren Sie nur eine davon.</translation>
+    </message>
+    <message>
+        <source>These are no roles: %1.</source>
+        <translation>Das sind keine Rollen: %1.</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>Spalte %1</translation>
+    </message>
+    <message>
+        <source>Not taken: %1.</source>
+        <translation>Nicht übernommen: %1.</translation>
+    </message>
+    <message>
+        <source>The database %1 was not taken, because the cluster needs several.</source>
+        <translation>Die Datenbank %1 wurde nicht übernommen, weil der Cluster mehrere braucht.</translation>
+    </message>
+    <message>
+        <source>The user %1 was not taken, because the cluster needs several.</source>
+        <translation>Der Benutzer %1 wurde nicht übernommen, weil der Cluster mehrere braucht.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The quorum has %n servers, and the ZooKeeper path is %1.</source>
+        <translation>
+            <numerusform>Das Quorum hat %n Server, und der ZooKeeper-Pfad ist %1.</numerusform>
+            <numerusform>Das Quorum hat %n Server, und der ZooKeeper-Pfad ist %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Taken: %1</source>
+        <translation>Übernommen: %1</translation>
     </message>
 </context>
 <context>
@@ -14399,6 +14643,26 @@ vorher: %2</translation>
         <source>Local registry of each node</source>
         <translation>Lokale Registry jedes Knotens</translation>
     </message>
+    <message>
+        <source>Schema</source>
+        <translation>Schema</translation>
+    </message>
+    <message>
+        <source>The schema with the tables, on PostgreSQL. Leave it empty for the default.</source>
+        <translation>Das Schema mit den Tabellen, bei PostgreSQL. Lassen Sie es für den Standard leer.</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>The complete JDBC URL of this database. Leave it empty to use the connection.</source>
+        <translation>Die vollständige JDBC-URL dieser Datenbank. Lassen Sie sie leer, um die Verbindung zu verwenden.</translation>
+    </message>
+    <message>
+        <source>change of a database</source>
+        <translation>Änderung einer Datenbank</translation>
+    </message>
 </context>
 <context>
     <name>das::DatabasesPage</name>
@@ -14508,18 +14772,6 @@ vorher: %2</translation>
         <translation>Erstellen Sie die Tabellen mit %1 aus den Bundles.</translation>
     </message>
     <message>
-        <source>Most clusters need only one database server. Enter its host, user and password. The connection is tested when you leave a field, and the test changes nothing. A changed address gets the password only when you click &quot;Sign in&quot;.
-
-&quot;Create&quot; adds the missing databases and their tables, and changes nothing else.
-
-If the databases are on several servers, add connections under &quot;More options&quot;.</source>
-        <translation>Die meisten Cluster benötigen nur einen Datenbankserver. Geben Sie Host, Benutzer und Passwort ein. Die Verbindung wird getestet, wenn Sie ein Feld verlassen, und der Test ändert nichts. Eine geänderte Adresse erhält das Passwort erst, wenn Sie auf „Anmelden“ klicken.
-
-„Erstellen“ legt die fehlenden Datenbanken und ihre Tabellen an und ändert sonst nichts.
-
-Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Optionen“ Verbindungen hinzu.</translation>
-    </message>
-    <message>
         <source>Hide tabl&amp;e</source>
         <translation>Tabelle verber&amp;gen</translation>
     </message>
@@ -14548,6 +14800,26 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     <message>
         <source>&amp;Create databases</source>
         <translation>Datenbanken &amp;erstellen</translation>
+    </message>
+    <message>
+        <source>Most clusters need only one database server. Enter its host, user and password, or paste its JDBC URL into any field. The connection is tested when you leave a field, and the test changes nothing. A changed address gets the password only when you click &quot;Sign in&quot;.
+
+&quot;Create&quot; adds the missing databases and their tables, and changes nothing else.
+
+If the databases are on several servers, add connections under &quot;More options&quot;.</source>
+        <translation>Die meisten Cluster benötigen nur einen Datenbankserver. Geben Sie Host, Benutzer und Passwort ein. Die Verbindung wird getestet, wenn Sie ein Feld verlassen, und der Test ändert nichts. Eine geänderte Adresse erhält das Passwort erst, wenn Sie auf „Anmelden“ klicken. Sie können auch eine JDBC-URL in ein beliebiges Feld einfügen.
+
+„Erstellen“ legt die fehlenden Datenbanken und ihre Tabellen an und ändert sonst nichts.
+
+Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Optionen“ Verbindungen hinzu.</translation>
+    </message>
+    <message>
+        <source>Hide the local registries</source>
+        <translation>Lokale Registrys verbergen</translation>
+    </message>
+    <message>
+        <source>Delete the local registries</source>
+        <translation>Lokale Registrys löschen</translation>
     </message>
 </context>
 <context>
@@ -14866,6 +15138,10 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <source>change of the SVN client libraries</source>
         <translation>Änderung der SVN-Clientbibliotheken</translation>
     </message>
+    <message>
+        <source>repository</source>
+        <translation>Repository</translation>
+    </message>
 </context>
 <context>
     <name>das::DeviationList</name>
@@ -14988,20 +15264,8 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <translation>Verwendet den Server von der Seite „Datenbanken“.</translation>
     </message>
     <message>
-        <source>&amp;ZooKeeper quorum</source>
-        <translation>&amp;ZooKeeper-Quorum</translation>
-    </message>
-    <message>
-        <source>change of the ZooKeeper quorum</source>
-        <translation>Änderung des ZooKeeper-Quorums</translation>
-    </message>
-    <message>
         <source>change of the event store</source>
         <translation>Änderung des Ereignisspeichers</translation>
-    </message>
-    <message>
-        <source>Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the hosts with commas.</source>
-        <translation>Setzt hbase.zookeeper.quorum in analytics-datasources.xml. Trennen Sie die Hosts durch Kommas.</translation>
     </message>
     <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
@@ -15028,8 +15292,28 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <translation>Ältere Ereignisse und Spark-Ergebnisse werden täglich endgültig gelöscht.</translation>
     </message>
     <message>
-        <source>ZooKeeper port, HBase master, host names</source>
-        <translation>ZooKeeper-Port, HBase-Master, Hostnamen</translation>
+        <source>Drop or paste Hadoop&apos;s files</source>
+        <translation>Hadoop-Dateien hier ablegen oder einfügen</translation>
+    </message>
+    <message>
+        <source>hbase-site.xml, core-site.xml and hdfs-site.xml, or their zip</source>
+        <translation>hbase-site.xml, core-site.xml und hdfs-site.xml oder ihr Zip</translation>
+    </message>
+    <message>
+        <source>Choose Hadoop&apos;s files</source>
+        <translation>Hadoop-Dateien wählen</translation>
+    </message>
+    <message>
+        <source>Site files and their archives (*.xml *.zip *.tar.gz *.tgz)</source>
+        <translation>Site-Dateien und ihre Archive (*.xml *.zip *.tar.gz *.tgz)</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port and path, HBase master, host names</source>
+        <translation>ZooKeeper-Port und -Pfad, HBase-Master, Hostnamen</translation>
+    </message>
+    <message>
+        <source>optional: %1</source>
+        <translation>optional: %1</translation>
     </message>
 </context>
 <context>
@@ -15516,6 +15800,45 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
             <numerusform>Dieser Cluster wurde aus %n Installationsordner importiert: %1.</numerusform>
             <numerusform>Dieser Cluster wurde aus %n Installationsordnern importiert: %1.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::InputBar</name>
+    <message>
+        <source>user</source>
+        <translation>Benutzer</translation>
+    </message>
+    <message>
+        <source>password</source>
+        <translation>Passwort</translation>
+    </message>
+    <message>
+        <source>Taken from the URL: %1</source>
+        <translation>Aus der URL übernommen: %1</translation>
+    </message>
+    <message>
+        <source>Not taken, because a plan contains no secrets: %1.</source>
+        <translation>Nicht übernommen, weil ein Plan keine Geheimnisse enthält: %1.</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>Wählen...</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Rückgängig</translation>
+    </message>
+    <message>
+        <source>pasted values</source>
+        <translation>eingefügte Werte</translation>
+    </message>
+    <message>
+        <source>Nothing was taken</source>
+        <translation>Nichts wurde übernommen</translation>
+    </message>
+    <message>
+        <source>The URL has no password, so check the user and the password.</source>
+        <translation>Die URL enthält kein Passwort; prüfen Sie daher Benutzer und Passwort.</translation>
     </message>
 </context>
 <context>
@@ -16316,10 +16639,6 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <translation>Auf jedem Knoten führt dieser Link zum Installationsordner.</translation>
     </message>
     <message>
-        <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
-        <translation>Eine Zeile pro Knoten. Ein Bereich wie 192.0.2.[21-27] in einer Zelle füllt die Zeilen darunter.</translation>
-    </message>
-    <message>
         <source>No load balancer</source>
         <translation>Kein Load Balancer</translation>
     </message>
@@ -16382,6 +16701,10 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     <message>
         <source>Show ports, names and heap</source>
         <translation>Ports, Namen und Heap anzeigen</translation>
+    </message>
+    <message>
+        <source>One row per node. Paste a spreadsheet, or type a range such as 192.0.2.[21-27] to fill the rows.</source>
+        <translation>Eine Zeile pro Knoten. Fügen Sie eine Tabelle ein, oder tippen Sie einen Bereich wie 192.0.2.[21-27].</translation>
     </message>
 </context>
 <context>
@@ -17475,10 +17798,6 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <translation>URL bearbe&amp;iten</translation>
     </message>
     <message>
-        <source>Add URL parameters, or paste a JDBC URL</source>
-        <translation>URL-Parameter hinzufügen oder eine JDBC-URL einfügen</translation>
-    </message>
-    <message>
         <source>change to host and port</source>
         <translation>Wechsel zu Host und Port</translation>
     </message>
@@ -17505,6 +17824,18 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     <message>
         <source>Driver, URL, separate users, another server</source>
         <translation>Treiber, URL, Benutzer, Server</translation>
+    </message>
+    <message>
+        <source>optional: %1</source>
+        <translation>optional: %1</translation>
+    </message>
+    <message>
+        <source>A host, or a JDBC URL</source>
+        <translation>Ein Host oder eine JDBC-URL</translation>
+    </message>
+    <message>
+        <source>Add URL parameters</source>
+        <translation>URL-Parameter hinzufügen</translation>
     </message>
 </context>
 <context>

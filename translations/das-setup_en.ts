@@ -339,6 +339,34 @@
             <numerusform>%1  %n files</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n other rows were not taken.</source>
+        <translation>
+            <numerusform>%n other row was not taken.</numerusform>
+            <numerusform>%n other rows were not taken.</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n host names taken</source>
+        <translation>
+            <numerusform>%n host name taken</numerusform>
+            <numerusform>%n host names taken</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rows taken</source>
+        <translation>
+            <numerusform>%n row taken</numerusform>
+            <numerusform>%n rows taken</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>The quorum has %n servers, and the ZooKeeper path is %1.</source>
+        <translation>
+            <numerusform>The quorum has %n server, and the ZooKeeper path is %1.</numerusform>
+            <numerusform>The quorum has %n servers, and the ZooKeeper path is %1.</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>das::BundlesTarget</name>

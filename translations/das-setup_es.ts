@@ -2704,14 +2704,6 @@
         <translation>Introduzca los hosts de ZooKeeper</translation>
     </message>
     <message>
-        <source>Enter host names only</source>
-        <translation>Introduzca solo nombres de host</translation>
-    </message>
-    <message>
-        <source>Enter only the hosts. The port has its own field.</source>
-        <translation>Introduzca solo los hosts. El puerto tiene su propio campo.</translation>
-    </message>
-    <message>
         <source>The quorum contains a host twice</source>
         <translation>El cuórum contiene un host dos veces</translation>
     </message>
@@ -3805,10 +3797,6 @@
     <message>
         <source>DAS does not support it. Use an HBase whose hbase.security.authentication is simple</source>
         <translation>DAS no lo admite. Use un HBase cuyo hbase.security.authentication sea simple</translation>
-    </message>
-    <message>
-        <source>Set eventStore/znodeParent in the plan file to the znode that HBase uses</source>
-        <translation>Establezca eventStore/znodeParent en el archivo del plan con el znode que usa HBase</translation>
     </message>
     <message>
         <source>not the address of a server of HBase</source>
@@ -10948,10 +10936,6 @@
         <translation>Para no necesitar enlaces, dé a todos los analizadores la misma carpeta de instalación</translation>
     </message>
     <message>
-        <source>Remove the port from %1</source>
-        <translation>Quite el puerto de %1</translation>
-    </message>
-    <message>
         <source>The plan has no IP address for %1</source>
         <translation>El plan no tiene una dirección IP para %1</translation>
     </message>
@@ -12088,10 +12072,6 @@
     <message>
         <source>Give the cluster its own key pair on the Security page, or run `das-setup keys`</source>
         <translation>Dé al clúster su propio par de claves en la página Seguridad, o ejecute `das-setup keys`</translation>
-    </message>
-    <message>
-        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. To keep them, remove registry/mount from the plan file.</source>
-        <translation>El plan reemplaza los registros locales por el compartido. Un servidor que se haya ejecutado sin el registro compartido eliminará entonces sus paneles y su configuración, y deshacer no los restaura. Para conservarlos, quite registry/mount del archivo del plan.</translation>
     </message>
     <message>
         <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the key first, copy the keystore from a node, or run `das-setup keys --from-nodes`.</source>
@@ -13527,14 +13507,6 @@
         <translation>La contraseña de Subversion se enviaría sin cifrar</translation>
     </message>
     <message>
-        <source>Use an https URL, or agree to plain HTTP. In the plan file, that is deploymentSync/allowPlainHttp.</source>
-        <translation>Use una URL https o acepte el HTTP sin cifrar. En el archivo del plan, eso es deploymentSync/allowPlainHttp.</translation>
-    </message>
-    <message>
-        <source>Send it over plain HTTP</source>
-        <translation>Enviarla por HTTP sin cifrar</translation>
-    </message>
-    <message>
         <source>%1 is too old for Connector/J 8. Without encryption, the nodes can use %2 and the URL parameters %3</source>
         <translation>%1 es demasiado antiguo para Connector/J 8. Sin cifrado, los nodos pueden usar %2 y los parámetros de URL %3</translation>
     </message>
@@ -13613,6 +13585,278 @@
     <message>
         <source>Check the server&apos;s certificate and tls_version, or replace sslMode with useSSL=false in the JDBC URL</source>
         <translation>Compruebe el certificado del servidor y tls_version, o sustituya sslMode por useSSL=false en la URL JDBC</translation>
+    </message>
+    <message>
+        <source>The files name no ZooKeeper quorum. Add hbase-site.xml.</source>
+        <translation>Los archivos no indican ningún cuórum de ZooKeeper. Añada hbase-site.xml.</translation>
+    </message>
+    <message>
+        <source>Takes the event store from Hadoop&apos;s site files, their folder or their zip</source>
+        <translation>Toma el almacén de eventos de los archivos site de Hadoop, su carpeta o su zip</translation>
+    </message>
+    <message>
+        <source>Its key in the plan is eventStore/znodeParent</source>
+        <translation>Su clave en el plan es eventStore/znodeParent</translation>
+    </message>
+    <message>
+        <source>The file is a certificate or a key, and not a keystore. Put both into one with openssl pkcs12 -export</source>
+        <translation>El archivo es un certificado o una clave, no un almacén de claves. Reúna ambos en uno con openssl pkcs12 -export</translation>
+    </message>
+    <message>
+        <source>has more than %L1 characters</source>
+        <translation>tiene más de %L1 caracteres</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a pool setting.</source>
+        <translation>«%1» no es un ajuste del pool.</translation>
+    </message>
+    <message>
+        <source>The value &quot;%1&quot; of %2 is not valid.</source>
+        <translation>El valor «%1» de %2 no es válido.</translation>
+    </message>
+    <message>
+        <source>The URL has no host, or no place for the name of a database</source>
+        <translation>La URL no tiene host, o no tiene lugar para el nombre de una base de datos</translation>
+    </message>
+    <message>
+        <source>Driver class</source>
+        <translation>Clase del controlador</translation>
+    </message>
+    <message>
+        <source>Sets driverClassName in every datasource of this connection.</source>
+        <translation>Establece driverClassName en cada fuente de datos de esta conexión.</translation>
+    </message>
+    <message>
+        <source>Sets these elements in every datasource of this connection. Enter each as name=value, separated by commas.</source>
+        <translation>Establece estos elementos en cada fuente de datos de esta conexión. Introdúzcalos como nombre=valor, separados por comas.</translation>
+    </message>
+    <message>
+        <source>Decides what happens to the dashboards and settings that a node has in its local registry.</source>
+        <translation>Decide qué ocurre con los paneles y ajustes que un nodo tiene en su registro local.</translation>
+    </message>
+    <message>
+        <source>&amp;ZooKeeper quorum</source>
+        <translation>&amp;Cuórum de ZooKeeper</translation>
+    </message>
+    <message>
+        <source>Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the hosts with commas. Each may have a port.</source>
+        <translation>Establece hbase.zookeeper.quorum en analytics-datasources.xml. Separe los hosts con comas. Cada uno puede tener un puerto.</translation>
+    </message>
+    <message>
+        <source>ZooKeeper path</source>
+        <translation>Ruta de ZooKeeper</translation>
+    </message>
+    <message>
+        <source>Where HBase keeps its state in ZooKeeper, usually /hbase. Sets zookeeper.znode.parent in analytics-datasources.xml.</source>
+        <translation>Dónde guarda HBase su estado en ZooKeeper, normalmente /hbase. Establece zookeeper.znode.parent en analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>Send the password without encryption</source>
+        <translation>Enviar la contraseña sin cifrar</translation>
+    </message>
+    <message>
+        <source>With an http:// URL, anybody on the network can read the password.</source>
+        <translation>Con una URL http://, cualquiera en la red puede leer la contraseña.</translation>
+    </message>
+    <message>
+        <source>is incomplete, or has no core-site.xml, hdfs-site.xml or hbase-site.xml</source>
+        <translation>está incompleto o no contiene core-site.xml, hdfs-site.xml ni hbase-site.xml</translation>
+    </message>
+    <message>
+        <source>has more than %1 site files; choose those of one cluster</source>
+        <translation>tiene más de %1 archivos site; elija los de un solo clúster</translation>
+    </message>
+    <message>
+        <source>The text has more than %L1 characters.</source>
+        <translation>El texto tiene más de %L1 caracteres.</translation>
+    </message>
+    <message>
+        <source>A &lt;property&gt; in the text is incomplete. Copy the whole file.</source>
+        <translation>Un &lt;property&gt; del texto está incompleto. Copie el archivo entero.</translation>
+    </message>
+    <message>
+        <source>another %1 has a different %2; choose the files of one cluster</source>
+        <translation>otro %1 tiene un valor distinto de %2; elija los archivos de un solo clúster</translation>
+    </message>
+    <message>
+        <source>%1 uses %2, which these files do not define</source>
+        <translation>%1 usa %2, que estos archivos no definen</translation>
+    </message>
+    <message>
+        <source>%1 has too many variables, or refers to itself</source>
+        <translation>%1 tiene demasiadas variables o se refiere a sí misma</translation>
+    </message>
+    <message>
+        <source>is larger than 1 MB, so it is not a site file of Hadoop</source>
+        <translation>ocupa más de 1 MB, por lo que no es un archivo site de Hadoop</translation>
+    </message>
+    <message>
+        <source>is not a site file of Hadoop, such as hbase-site.xml</source>
+        <translation>no es un archivo site de Hadoop, como hbase-site.xml</translation>
+    </message>
+    <message>
+        <source>The files name neither a ZooKeeper quorum nor an HDFS. Ask for hbase-site.xml, core-site.xml and hdfs-site.xml.</source>
+        <translation>Los archivos no indican ni un cuórum de ZooKeeper ni un HDFS. Pida hbase-site.xml, core-site.xml y hdfs-site.xml.</translation>
+    </message>
+    <message>
+        <source>The files ask for Kerberos, which DAS does not support. The nodes cannot use this cluster.</source>
+        <translation>Los archivos exigen Kerberos, que DAS no admite. Los nodos no pueden usar este clúster.</translation>
+    </message>
+    <message>
+        <source>The files include %1, which was not read.</source>
+        <translation>Los archivos incluyen %1, que no se leyó.</translation>
+    </message>
+    <message>
+        <source>The quorum of these files is localhost, which works only on the host of HBase. Enter the name of that host.</source>
+        <translation>El cuórum de estos archivos es localhost, que solo funciona en el host de HBase. Introduzca el nombre de ese host.</translation>
+    </message>
+    <message>
+        <source>If %1 is a nameservice, add hdfs-site.xml, which names its NameNodes.</source>
+        <translation>Si %1 es un nameservice, añada hdfs-site.xml, que indica sus NameNodes.</translation>
+    </message>
+    <message>
+        <source>The text has no row with the name and the IP address of a host.</source>
+        <translation>El texto no tiene ninguna fila con el nombre y la dirección IP de un host.</translation>
+    </message>
+    <message>
+        <source>The text has no column with the names, addresses or roles of nodes.</source>
+        <translation>El texto no tiene ninguna columna con nombres, direcciones o roles de nodos.</translation>
+    </message>
+    <message>
+        <source>The table has several columns of addresses. Copy only the one at which the nodes reach each other, or give it the heading &quot;Address&quot;.</source>
+        <translation>La tabla tiene varias columnas de direcciones. Copie solo aquella con la que se comunican los nodos, o póngale el encabezado «Address».</translation>
+    </message>
+    <message>
+        <source>The table has more than %L1 rows.</source>
+        <translation>La tabla tiene más de %L1 filas.</translation>
+    </message>
+    <message>
+        <source>The table has more than %L1 columns.</source>
+        <translation>La tabla tiene más de %L1 columnas.</translation>
+    </message>
+    <message>
+        <source>is not a text file. Save it as CSV, or copy its cells</source>
+        <translation>no es un archivo de texto. Guárdelo como CSV o copie sus celdas</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other rows were not taken.</source>
+        <translation>
+            <numerusform>No se incorporó %n fila más.</numerusform>
+            <numerusform>No se incorporaron otras %n filas.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. To keep them, change the registry mount on the Databases page (registry/mount).</source>
+        <translation>El plan sustituye los registros locales por el compartido. Un servidor que haya funcionado sin el registro compartido elimina entonces sus paneles y ajustes, y deshacer no los restaura. Para conservarlos, cambie el montaje del registro en la página Bases de datos (registry/mount).</translation>
+    </message>
+    <message>
+        <source>Enter each server as host or host:port</source>
+        <translation>Introduzca cada servidor como host o host:puerto</translation>
+    </message>
+    <message>
+        <source>Use %1 as the ZooKeeper path</source>
+        <translation>Usar %1 como ruta de ZooKeeper</translation>
+    </message>
+    <message>
+        <source>The URL contains a password</source>
+        <translation>La URL contiene una contraseña</translation>
+    </message>
+    <message>
+        <source>Move it to the field User</source>
+        <translation>Moverlo al campo Usuario</translation>
+    </message>
+    <message>
+        <source>Use an https URL, or agree to plain HTTP (deploymentSync/allowPlainHttp).</source>
+        <translation>Use una URL https o acepte HTTP sin cifrar (deploymentSync/allowPlainHttp).</translation>
+    </message>
+    <message>
+        <source>Enter the ZooKeeper path that HBase uses</source>
+        <translation>Introduzca la ruta de ZooKeeper que usa HBase</translation>
+    </message>
+    <message>
+        <source>complete URL</source>
+        <translation>URL completa</translation>
+    </message>
+    <message>
+        <source>parameters</source>
+        <translation>parámetros</translation>
+    </message>
+    <message>
+        <source>server</source>
+        <translation>servidor</translation>
+    </message>
+    <message>
+        <source>Read from the pasted properties</source>
+        <translation>Leído de las propiedades pegadas</translation>
+    </message>
+    <message>
+        <source>Read from %1</source>
+        <translation>Leído de %1</translation>
+    </message>
+    <message>
+        <source>The files name no HDFS. Add core-site.xml.</source>
+        <translation>Los archivos no indican ningún HDFS. Añada core-site.xml.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n host names taken</source>
+        <translation>
+            <numerusform>%n nombre de host incorporado</numerusform>
+            <numerusform>%n nombres de host incorporados</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rows taken</source>
+        <translation>
+            <numerusform>%n fila incorporada</numerusform>
+            <numerusform>%n filas incorporadas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Allow HTTP</source>
+        <translation>Permitir HTTP</translation>
+    </message>
+    <message>
+        <source>Select the cell for this value.</source>
+        <translation>Seleccione la celda para este valor.</translation>
+    </message>
+    <message>
+        <source>The text has no URL for this page.</source>
+        <translation>El texto no contiene ninguna URL para esta página.</translation>
+    </message>
+    <message>
+        <source>The text has several URLs. Copy only one of them.</source>
+        <translation>El texto contiene varias URL. Copie solo una.</translation>
+    </message>
+    <message>
+        <source>These are no roles: %1.</source>
+        <translation>No son roles: %1.</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>columna %1</translation>
+    </message>
+    <message>
+        <source>Not taken: %1.</source>
+        <translation>No incorporado: %1.</translation>
+    </message>
+    <message>
+        <source>The database %1 was not taken, because the cluster needs several.</source>
+        <translation>No se incorporó la base de datos %1, porque el clúster necesita varias.</translation>
+    </message>
+    <message>
+        <source>The user %1 was not taken, because the cluster needs several.</source>
+        <translation>No se incorporó el usuario %1, porque el clúster necesita varios.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The quorum has %n servers, and the ZooKeeper path is %1.</source>
+        <translation>
+            <numerusform>El cuórum tiene %n servidor y la ruta de ZooKeeper es %1.</numerusform>
+            <numerusform>El cuórum tiene %n servidores y la ruta de ZooKeeper es %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Taken: %1</source>
+        <translation>Incorporado: %1</translation>
     </message>
 </context>
 <context>
@@ -14399,6 +14643,26 @@ antes: %2</translation>
         <source>Local registry of each node</source>
         <translation>Registro local de cada nodo</translation>
     </message>
+    <message>
+        <source>Schema</source>
+        <translation>Esquema</translation>
+    </message>
+    <message>
+        <source>The schema with the tables, on PostgreSQL. Leave it empty for the default.</source>
+        <translation>El esquema con las tablas, en PostgreSQL. Déjelo vacío para usar el predeterminado.</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>The complete JDBC URL of this database. Leave it empty to use the connection.</source>
+        <translation>La URL JDBC completa de esta base de datos. Déjela vacía para usar la conexión.</translation>
+    </message>
+    <message>
+        <source>change of a database</source>
+        <translation>cambio de una base de datos</translation>
+    </message>
 </context>
 <context>
     <name>das::DatabasesPage</name>
@@ -14508,18 +14772,6 @@ antes: %2</translation>
         <translation>Cree las tablas con %1 de los paquetes.</translation>
     </message>
     <message>
-        <source>Most clusters need only one database server. Enter its host, user and password. The connection is tested when you leave a field, and the test changes nothing. A changed address gets the password only when you click &quot;Sign in&quot;.
-
-&quot;Create&quot; adds the missing databases and their tables, and changes nothing else.
-
-If the databases are on several servers, add connections under &quot;More options&quot;.</source>
-        <translation>La mayoría de los clústeres solo necesitan un servidor de bases de datos. Introduzca su host, usuario y contraseña. La conexión se prueba al salir de un campo, y la prueba no cambia nada. Una dirección modificada solo recibe la contraseña cuando hace clic en «Iniciar sesión».
-
-«Crear» agrega las bases de datos que faltan y sus tablas, y no cambia nada más.
-
-Si las bases de datos están en varios servidores, agregue conexiones en «Más opciones».</translation>
-    </message>
-    <message>
         <source>Hide tabl&amp;e</source>
         <translation>&amp;Ocultar tabla</translation>
     </message>
@@ -14548,6 +14800,26 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     <message>
         <source>&amp;Create databases</source>
         <translation>&amp;Crear bases de datos</translation>
+    </message>
+    <message>
+        <source>Most clusters need only one database server. Enter its host, user and password, or paste its JDBC URL into any field. The connection is tested when you leave a field, and the test changes nothing. A changed address gets the password only when you click &quot;Sign in&quot;.
+
+&quot;Create&quot; adds the missing databases and their tables, and changes nothing else.
+
+If the databases are on several servers, add connections under &quot;More options&quot;.</source>
+        <translation>La mayoría de los clústeres solo necesitan un servidor de bases de datos. Introduzca su host, usuario y contraseña. La conexión se prueba al salir de un campo, y la prueba no cambia nada. Una dirección modificada solo recibe la contraseña cuando hace clic en «Iniciar sesión». También puede pegar una URL JDBC en cualquier campo.
+
+«Crear» agrega las bases de datos que faltan y sus tablas, y no cambia nada más.
+
+Si las bases de datos están en varios servidores, agregue conexiones en «Más opciones».</translation>
+    </message>
+    <message>
+        <source>Hide the local registries</source>
+        <translation>Ocultar los registros locales</translation>
+    </message>
+    <message>
+        <source>Delete the local registries</source>
+        <translation>Eliminar los registros locales</translation>
     </message>
 </context>
 <context>
@@ -14866,6 +15138,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <source>change of the SVN client libraries</source>
         <translation>cambio de las bibliotecas cliente de SVN</translation>
     </message>
+    <message>
+        <source>repository</source>
+        <translation>repositorio</translation>
+    </message>
 </context>
 <context>
     <name>das::DeviationList</name>
@@ -14988,20 +15264,8 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <translation>Usa el servidor de la página Bases de datos.</translation>
     </message>
     <message>
-        <source>&amp;ZooKeeper quorum</source>
-        <translation>&amp;Cuórum de ZooKeeper</translation>
-    </message>
-    <message>
-        <source>change of the ZooKeeper quorum</source>
-        <translation>cambio del cuórum de ZooKeeper</translation>
-    </message>
-    <message>
         <source>change of the event store</source>
         <translation>cambio del almacén de eventos</translation>
-    </message>
-    <message>
-        <source>Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the hosts with commas.</source>
-        <translation>Establece hbase.zookeeper.quorum en analytics-datasources.xml. Separe los hosts con comas.</translation>
     </message>
     <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
@@ -15028,8 +15292,28 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <translation>Los eventos y los resultados de Spark más antiguos se eliminan definitivamente cada día.</translation>
     </message>
     <message>
-        <source>ZooKeeper port, HBase master, host names</source>
-        <translation>Puerto de ZooKeeper, maestro de HBase, nombres de host</translation>
+        <source>Drop or paste Hadoop&apos;s files</source>
+        <translation>Suelte o pegue los archivos de Hadoop</translation>
+    </message>
+    <message>
+        <source>hbase-site.xml, core-site.xml and hdfs-site.xml, or their zip</source>
+        <translation>hbase-site.xml, core-site.xml y hdfs-site.xml, o su zip</translation>
+    </message>
+    <message>
+        <source>Choose Hadoop&apos;s files</source>
+        <translation>Elegir los archivos de Hadoop</translation>
+    </message>
+    <message>
+        <source>Site files and their archives (*.xml *.zip *.tar.gz *.tgz)</source>
+        <translation>Archivos site y sus paquetes (*.xml *.zip *.tar.gz *.tgz)</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port and path, HBase master, host names</source>
+        <translation>Puerto y ruta de ZooKeeper, maestro de HBase, nombres de host</translation>
+    </message>
+    <message>
+        <source>optional: %1</source>
+        <translation>opcional: %1</translation>
     </message>
 </context>
 <context>
@@ -15516,6 +15800,45 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
             <numerusform>Este clúster se importó de %n carpeta de instalación: %1.</numerusform>
             <numerusform>Este clúster se importó de %n carpetas de instalación: %1.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::InputBar</name>
+    <message>
+        <source>user</source>
+        <translation>usuario</translation>
+    </message>
+    <message>
+        <source>password</source>
+        <translation>contraseña</translation>
+    </message>
+    <message>
+        <source>Taken from the URL: %1</source>
+        <translation>Incorporado de la URL: %1</translation>
+    </message>
+    <message>
+        <source>Not taken, because a plan contains no secrets: %1.</source>
+        <translation>No incorporado, porque un plan no contiene secretos: %1.</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>Elegir...</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Deshacer</translation>
+    </message>
+    <message>
+        <source>pasted values</source>
+        <translation>valores pegados</translation>
+    </message>
+    <message>
+        <source>Nothing was taken</source>
+        <translation>No se incorporó nada</translation>
+    </message>
+    <message>
+        <source>The URL has no password, so check the user and the password.</source>
+        <translation>La URL no contiene contraseña; compruebe el usuario y la contraseña.</translation>
     </message>
 </context>
 <context>
@@ -16316,10 +16639,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <translation>En cada nodo, este enlace apunta a la carpeta de instalación.</translation>
     </message>
     <message>
-        <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
-        <translation>Una fila por nodo. Un rango como 192.0.2.[21-27] en una celda rellena las filas siguientes.</translation>
-    </message>
-    <message>
         <source>No load balancer</source>
         <translation>Sin balanceador de carga</translation>
     </message>
@@ -16382,6 +16701,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     <message>
         <source>Show ports, names and heap</source>
         <translation>Mostrar puertos, nombres y heap</translation>
+    </message>
+    <message>
+        <source>One row per node. Paste a spreadsheet, or type a range such as 192.0.2.[21-27] to fill the rows.</source>
+        <translation>Una fila por nodo. Pegue una hoja de cálculo o escriba un intervalo como 192.0.2.[21-27].</translation>
     </message>
 </context>
 <context>
@@ -17475,10 +17798,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <translation>&amp;Editar URL</translation>
     </message>
     <message>
-        <source>Add URL parameters, or paste a JDBC URL</source>
-        <translation>Agregue parámetros de URL o pegue una URL JDBC</translation>
-    </message>
-    <message>
         <source>change to host and port</source>
         <translation>cambio a host y puerto</translation>
     </message>
@@ -17505,6 +17824,18 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     <message>
         <source>Driver, URL, separate users, another server</source>
         <translation>Controlador, URL, usuarios, otro servidor</translation>
+    </message>
+    <message>
+        <source>optional: %1</source>
+        <translation>opcional: %1</translation>
+    </message>
+    <message>
+        <source>A host, or a JDBC URL</source>
+        <translation>Un host o una URL JDBC</translation>
+    </message>
+    <message>
+        <source>Add URL parameters</source>
+        <translation>Añadir parámetros de URL</translation>
     </message>
 </context>
 <context>

@@ -2704,14 +2704,6 @@
         <translation>Informe os hosts do ZooKeeper</translation>
     </message>
     <message>
-        <source>Enter host names only</source>
-        <translation>Informe somente nomes de host</translation>
-    </message>
-    <message>
-        <source>Enter only the hosts. The port has its own field.</source>
-        <translation>Informe somente os hosts. A porta tem um campo próprio.</translation>
-    </message>
-    <message>
         <source>The quorum contains a host twice</source>
         <translation>O quórum contém um host repetido</translation>
     </message>
@@ -3805,10 +3797,6 @@
     <message>
         <source>DAS does not support it. Use an HBase whose hbase.security.authentication is simple</source>
         <translation>O DAS não oferece suporte a isso. Use um HBase cujo hbase.security.authentication seja simple</translation>
-    </message>
-    <message>
-        <source>Set eventStore/znodeParent in the plan file to the znode that HBase uses</source>
-        <translation>Defina eventStore/znodeParent no arquivo do plano como o znode que o HBase usa</translation>
     </message>
     <message>
         <source>not the address of a server of HBase</source>
@@ -10948,10 +10936,6 @@
         <translation>Para não precisar de link, dê a todos os analisadores a mesma pasta de instalação</translation>
     </message>
     <message>
-        <source>Remove the port from %1</source>
-        <translation>Remova a porta de %1</translation>
-    </message>
-    <message>
         <source>The plan has no IP address for %1</source>
         <translation>O plano não tem um endereço IP para %1</translation>
     </message>
@@ -12088,10 +12072,6 @@
     <message>
         <source>Give the cluster its own key pair on the Security page, or run `das-setup keys`</source>
         <translation>Dê ao cluster um par de chaves próprio na página Segurança, ou execute `das-setup keys`</translation>
-    </message>
-    <message>
-        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. To keep them, remove registry/mount from the plan file.</source>
-        <translation>O plano substitui os registros locais pelo compartilhado. Com isso, um servidor que já foi executado sem o registro compartilhado exclui seus dashboards e configurações, e desfazer não os restaura. Para mantê-los, remova registry/mount do arquivo do plano.</translation>
     </message>
     <message>
         <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the key first, copy the keystore from a node, or run `das-setup keys --from-nodes`.</source>
@@ -13527,14 +13507,6 @@
         <translation>A senha do Subversion seria enviada sem criptografia</translation>
     </message>
     <message>
-        <source>Use an https URL, or agree to plain HTTP. In the plan file, that is deploymentSync/allowPlainHttp.</source>
-        <translation>Use uma URL https ou aceite o HTTP sem criptografia. No arquivo do plano, isso é deploymentSync/allowPlainHttp.</translation>
-    </message>
-    <message>
-        <source>Send it over plain HTTP</source>
-        <translation>Enviá-la por HTTP sem criptografia</translation>
-    </message>
-    <message>
         <source>%1 is too old for Connector/J 8. Without encryption, the nodes can use %2 and the URL parameters %3</source>
         <translation>%1 é antigo demais para o Connector/J 8. Sem criptografia, os nós podem usar %2 e os parâmetros de URL %3</translation>
     </message>
@@ -13613,6 +13585,278 @@
     <message>
         <source>Check the server&apos;s certificate and tls_version, or replace sslMode with useSSL=false in the JDBC URL</source>
         <translation>Verifique o certificado e o tls_version do servidor ou substitua sslMode por useSSL=false na URL JDBC</translation>
+    </message>
+    <message>
+        <source>The files name no ZooKeeper quorum. Add hbase-site.xml.</source>
+        <translation>Os arquivos não indicam um quórum do ZooKeeper. Adicione hbase-site.xml.</translation>
+    </message>
+    <message>
+        <source>Takes the event store from Hadoop&apos;s site files, their folder or their zip</source>
+        <translation>Obtém o armazenamento de eventos dos arquivos site do Hadoop, da pasta ou do zip deles</translation>
+    </message>
+    <message>
+        <source>Its key in the plan is eventStore/znodeParent</source>
+        <translation>A chave dele no plano é eventStore/znodeParent</translation>
+    </message>
+    <message>
+        <source>The file is a certificate or a key, and not a keystore. Put both into one with openssl pkcs12 -export</source>
+        <translation>O arquivo é um certificado ou uma chave, e não um keystore. Reúna os dois em um com openssl pkcs12 -export</translation>
+    </message>
+    <message>
+        <source>has more than %L1 characters</source>
+        <translation>tem mais de %L1 caracteres</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a pool setting.</source>
+        <translation>&quot;%1&quot; não é uma configuração do pool.</translation>
+    </message>
+    <message>
+        <source>The value &quot;%1&quot; of %2 is not valid.</source>
+        <translation>O valor &quot;%1&quot; de %2 não é válido.</translation>
+    </message>
+    <message>
+        <source>The URL has no host, or no place for the name of a database</source>
+        <translation>A URL não tem host ou não tem lugar para o nome de um banco de dados</translation>
+    </message>
+    <message>
+        <source>Driver class</source>
+        <translation>Classe do driver</translation>
+    </message>
+    <message>
+        <source>Sets driverClassName in every datasource of this connection.</source>
+        <translation>Define driverClassName em cada fonte de dados desta conexão.</translation>
+    </message>
+    <message>
+        <source>Sets these elements in every datasource of this connection. Enter each as name=value, separated by commas.</source>
+        <translation>Define estes elementos em cada fonte de dados desta conexão. Informe-os como nome=valor, separados por vírgulas.</translation>
+    </message>
+    <message>
+        <source>Decides what happens to the dashboards and settings that a node has in its local registry.</source>
+        <translation>Decide o que acontece com os painéis e as configurações que um nó tem no registro local.</translation>
+    </message>
+    <message>
+        <source>&amp;ZooKeeper quorum</source>
+        <translation>&amp;Quórum do ZooKeeper</translation>
+    </message>
+    <message>
+        <source>Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the hosts with commas. Each may have a port.</source>
+        <translation>Define hbase.zookeeper.quorum em analytics-datasources.xml. Separe os hosts com vírgulas. Cada um pode ter uma porta.</translation>
+    </message>
+    <message>
+        <source>ZooKeeper path</source>
+        <translation>Caminho do ZooKeeper</translation>
+    </message>
+    <message>
+        <source>Where HBase keeps its state in ZooKeeper, usually /hbase. Sets zookeeper.znode.parent in analytics-datasources.xml.</source>
+        <translation>Onde o HBase guarda seu estado no ZooKeeper, em geral /hbase. Define zookeeper.znode.parent em analytics-datasources.xml.</translation>
+    </message>
+    <message>
+        <source>Send the password without encryption</source>
+        <translation>Enviar a senha sem criptografia</translation>
+    </message>
+    <message>
+        <source>With an http:// URL, anybody on the network can read the password.</source>
+        <translation>Com uma URL http://, qualquer pessoa na rede pode ler a senha.</translation>
+    </message>
+    <message>
+        <source>is incomplete, or has no core-site.xml, hdfs-site.xml or hbase-site.xml</source>
+        <translation>está incompleto ou não contém core-site.xml, hdfs-site.xml nem hbase-site.xml</translation>
+    </message>
+    <message>
+        <source>has more than %1 site files; choose those of one cluster</source>
+        <translation>tem mais de %1 arquivos site; escolha os de um único cluster</translation>
+    </message>
+    <message>
+        <source>The text has more than %L1 characters.</source>
+        <translation>O texto tem mais de %L1 caracteres.</translation>
+    </message>
+    <message>
+        <source>A &lt;property&gt; in the text is incomplete. Copy the whole file.</source>
+        <translation>Um &lt;property&gt; do texto está incompleto. Copie o arquivo inteiro.</translation>
+    </message>
+    <message>
+        <source>another %1 has a different %2; choose the files of one cluster</source>
+        <translation>outro %1 tem um valor diferente de %2; escolha os arquivos de um único cluster</translation>
+    </message>
+    <message>
+        <source>%1 uses %2, which these files do not define</source>
+        <translation>%1 usa %2, que estes arquivos não definem</translation>
+    </message>
+    <message>
+        <source>%1 has too many variables, or refers to itself</source>
+        <translation>%1 tem variáveis demais ou se refere a si mesma</translation>
+    </message>
+    <message>
+        <source>is larger than 1 MB, so it is not a site file of Hadoop</source>
+        <translation>tem mais de 1 MB, portanto não é um arquivo site do Hadoop</translation>
+    </message>
+    <message>
+        <source>is not a site file of Hadoop, such as hbase-site.xml</source>
+        <translation>não é um arquivo site do Hadoop, como hbase-site.xml</translation>
+    </message>
+    <message>
+        <source>The files name neither a ZooKeeper quorum nor an HDFS. Ask for hbase-site.xml, core-site.xml and hdfs-site.xml.</source>
+        <translation>Os arquivos não indicam um quórum do ZooKeeper nem um HDFS. Peça hbase-site.xml, core-site.xml e hdfs-site.xml.</translation>
+    </message>
+    <message>
+        <source>The files ask for Kerberos, which DAS does not support. The nodes cannot use this cluster.</source>
+        <translation>Os arquivos exigem Kerberos, que o DAS não suporta. Os nós não podem usar este cluster.</translation>
+    </message>
+    <message>
+        <source>The files include %1, which was not read.</source>
+        <translation>Os arquivos incluem %1, que não foi lido.</translation>
+    </message>
+    <message>
+        <source>The quorum of these files is localhost, which works only on the host of HBase. Enter the name of that host.</source>
+        <translation>O quórum destes arquivos é localhost, que só funciona no host do HBase. Informe o nome desse host.</translation>
+    </message>
+    <message>
+        <source>If %1 is a nameservice, add hdfs-site.xml, which names its NameNodes.</source>
+        <translation>Se %1 for um nameservice, adicione hdfs-site.xml, que indica os NameNodes dele.</translation>
+    </message>
+    <message>
+        <source>The text has no row with the name and the IP address of a host.</source>
+        <translation>O texto não tem uma linha com o nome e o endereço IP de um host.</translation>
+    </message>
+    <message>
+        <source>The text has no column with the names, addresses or roles of nodes.</source>
+        <translation>O texto não tem uma coluna com nomes, endereços ou funções de nós.</translation>
+    </message>
+    <message>
+        <source>The table has several columns of addresses. Copy only the one at which the nodes reach each other, or give it the heading &quot;Address&quot;.</source>
+        <translation>A tabela tem várias colunas de endereços. Copie apenas aquela pela qual os nós se comunicam, ou dê a ela o título &quot;Address&quot;.</translation>
+    </message>
+    <message>
+        <source>The table has more than %L1 rows.</source>
+        <translation>A tabela tem mais de %L1 linhas.</translation>
+    </message>
+    <message>
+        <source>The table has more than %L1 columns.</source>
+        <translation>A tabela tem mais de %L1 colunas.</translation>
+    </message>
+    <message>
+        <source>is not a text file. Save it as CSV, or copy its cells</source>
+        <translation>não é um arquivo de texto. Salve-o como CSV ou copie as células</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other rows were not taken.</source>
+        <translation>
+            <numerusform>%n outra linha não foi incorporada.</numerusform>
+            <numerusform>Outras %n linhas não foram incorporadas.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. To keep them, change the registry mount on the Databases page (registry/mount).</source>
+        <translation>O plano substitui os registros locais pelo compartilhado. Um servidor que já rodou sem o registro compartilhado exclui então seus painéis e configurações, e desfazer não os restaura. Para mantê-los, altere a montagem do registro na página Bancos de dados (registry/mount).</translation>
+    </message>
+    <message>
+        <source>Enter each server as host or host:port</source>
+        <translation>Informe cada servidor como host ou host:porta</translation>
+    </message>
+    <message>
+        <source>Use %1 as the ZooKeeper path</source>
+        <translation>Usar %1 como caminho do ZooKeeper</translation>
+    </message>
+    <message>
+        <source>The URL contains a password</source>
+        <translation>A URL contém uma senha</translation>
+    </message>
+    <message>
+        <source>Move it to the field User</source>
+        <translation>Mover para o campo Usuário</translation>
+    </message>
+    <message>
+        <source>Use an https URL, or agree to plain HTTP (deploymentSync/allowPlainHttp).</source>
+        <translation>Use uma URL https ou aceite HTTP sem criptografia (deploymentSync/allowPlainHttp).</translation>
+    </message>
+    <message>
+        <source>Enter the ZooKeeper path that HBase uses</source>
+        <translation>Informe o caminho do ZooKeeper que o HBase usa</translation>
+    </message>
+    <message>
+        <source>complete URL</source>
+        <translation>URL completa</translation>
+    </message>
+    <message>
+        <source>parameters</source>
+        <translation>parâmetros</translation>
+    </message>
+    <message>
+        <source>server</source>
+        <translation>servidor</translation>
+    </message>
+    <message>
+        <source>Read from the pasted properties</source>
+        <translation>Lido das propriedades coladas</translation>
+    </message>
+    <message>
+        <source>Read from %1</source>
+        <translation>Lido de %1</translation>
+    </message>
+    <message>
+        <source>The files name no HDFS. Add core-site.xml.</source>
+        <translation>Os arquivos não indicam um HDFS. Adicione core-site.xml.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n host names taken</source>
+        <translation>
+            <numerusform>%n nome de host incorporado</numerusform>
+            <numerusform>%n nomes de host incorporados</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rows taken</source>
+        <translation>
+            <numerusform>%n linha incorporada</numerusform>
+            <numerusform>%n linhas incorporadas</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Allow HTTP</source>
+        <translation>Permitir HTTP</translation>
+    </message>
+    <message>
+        <source>Select the cell for this value.</source>
+        <translation>Selecione a célula para este valor.</translation>
+    </message>
+    <message>
+        <source>The text has no URL for this page.</source>
+        <translation>O texto não contém uma URL para esta página.</translation>
+    </message>
+    <message>
+        <source>The text has several URLs. Copy only one of them.</source>
+        <translation>O texto contém várias URLs. Copie apenas uma.</translation>
+    </message>
+    <message>
+        <source>These are no roles: %1.</source>
+        <translation>Não são funções: %1.</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>coluna %1</translation>
+    </message>
+    <message>
+        <source>Not taken: %1.</source>
+        <translation>Não incorporado: %1.</translation>
+    </message>
+    <message>
+        <source>The database %1 was not taken, because the cluster needs several.</source>
+        <translation>O banco de dados %1 não foi incorporado, porque o cluster precisa de vários.</translation>
+    </message>
+    <message>
+        <source>The user %1 was not taken, because the cluster needs several.</source>
+        <translation>O usuário %1 não foi incorporado, porque o cluster precisa de vários.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The quorum has %n servers, and the ZooKeeper path is %1.</source>
+        <translation>
+            <numerusform>O quórum tem %n servidor, e o caminho do ZooKeeper é %1.</numerusform>
+            <numerusform>O quórum tem %n servidores, e o caminho do ZooKeeper é %1.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Taken: %1</source>
+        <translation>Incorporado: %1</translation>
     </message>
 </context>
 <context>
@@ -14399,6 +14643,26 @@ antes: %2</translation>
         <source>Local registry of each node</source>
         <translation>Registro local de cada nó</translation>
     </message>
+    <message>
+        <source>Schema</source>
+        <translation>Esquema</translation>
+    </message>
+    <message>
+        <source>The schema with the tables, on PostgreSQL. Leave it empty for the default.</source>
+        <translation>O esquema com as tabelas, no PostgreSQL. Deixe-o vazio para usar o padrão.</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>The complete JDBC URL of this database. Leave it empty to use the connection.</source>
+        <translation>A URL JDBC completa deste banco de dados. Deixe-a vazia para usar a conexão.</translation>
+    </message>
+    <message>
+        <source>change of a database</source>
+        <translation>alteração de um banco de dados</translation>
+    </message>
 </context>
 <context>
     <name>das::DatabasesPage</name>
@@ -14508,18 +14772,6 @@ antes: %2</translation>
         <translation>Crie as tabelas com %1 dos bundles.</translation>
     </message>
     <message>
-        <source>Most clusters need only one database server. Enter its host, user and password. The connection is tested when you leave a field, and the test changes nothing. A changed address gets the password only when you click &quot;Sign in&quot;.
-
-&quot;Create&quot; adds the missing databases and their tables, and changes nothing else.
-
-If the databases are on several servers, add connections under &quot;More options&quot;.</source>
-        <translation>A maioria dos clusters precisa de apenas um servidor de banco de dados. Informe o host, o usuário e a senha dele. A conexão é testada quando você sai de um campo, e o teste não altera nada. Um endereço alterado só recebe a senha quando você clica em &quot;Entrar&quot;.
-
-&quot;Criar&quot; adiciona os bancos de dados que faltam e suas tabelas, e não altera mais nada.
-
-Se os bancos de dados estiverem em vários servidores, adicione conexões em &quot;Mais opções&quot;.</translation>
-    </message>
-    <message>
         <source>Hide tabl&amp;e</source>
         <translation>&amp;Ocultar tabela</translation>
     </message>
@@ -14548,6 +14800,26 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>&amp;Create databases</source>
         <translation>&amp;Criar bancos</translation>
+    </message>
+    <message>
+        <source>Most clusters need only one database server. Enter its host, user and password, or paste its JDBC URL into any field. The connection is tested when you leave a field, and the test changes nothing. A changed address gets the password only when you click &quot;Sign in&quot;.
+
+&quot;Create&quot; adds the missing databases and their tables, and changes nothing else.
+
+If the databases are on several servers, add connections under &quot;More options&quot;.</source>
+        <translation>A maioria dos clusters precisa de apenas um servidor de banco de dados. Informe o host, o usuário e a senha dele. A conexão é testada quando você sai de um campo, e o teste não altera nada. Um endereço alterado só recebe a senha quando você clica em &quot;Entrar&quot;. Você também pode colar uma URL JDBC em qualquer campo.
+
+&quot;Criar&quot; adiciona os bancos de dados que faltam e suas tabelas, e não altera mais nada.
+
+Se os bancos de dados estiverem em vários servidores, adicione conexões em &quot;Mais opções&quot;.</translation>
+    </message>
+    <message>
+        <source>Hide the local registries</source>
+        <translation>Ocultar os registros locais</translation>
+    </message>
+    <message>
+        <source>Delete the local registries</source>
+        <translation>Excluir os registros locais</translation>
     </message>
 </context>
 <context>
@@ -14866,6 +15138,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>change of the SVN client libraries</source>
         <translation>alteração das bibliotecas cliente do SVN</translation>
     </message>
+    <message>
+        <source>repository</source>
+        <translation>repositório</translation>
+    </message>
 </context>
 <context>
     <name>das::DeviationList</name>
@@ -14988,20 +15264,8 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Usa o servidor da página Bancos de dados.</translation>
     </message>
     <message>
-        <source>&amp;ZooKeeper quorum</source>
-        <translation>&amp;Quórum do ZooKeeper</translation>
-    </message>
-    <message>
-        <source>change of the ZooKeeper quorum</source>
-        <translation>alteração do quórum do ZooKeeper</translation>
-    </message>
-    <message>
         <source>change of the event store</source>
         <translation>alteração do armazenamento de eventos</translation>
-    </message>
-    <message>
-        <source>Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the hosts with commas.</source>
-        <translation>Define hbase.zookeeper.quorum em analytics-datasources.xml. Separe os hosts com vírgulas.</translation>
     </message>
     <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
@@ -15028,8 +15292,28 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Eventos e resultados do Spark mais antigos são excluídos permanentemente todos os dias.</translation>
     </message>
     <message>
-        <source>ZooKeeper port, HBase master, host names</source>
-        <translation>Porta do ZooKeeper, master do HBase, nomes de host</translation>
+        <source>Drop or paste Hadoop&apos;s files</source>
+        <translation>Solte ou cole os arquivos do Hadoop</translation>
+    </message>
+    <message>
+        <source>hbase-site.xml, core-site.xml and hdfs-site.xml, or their zip</source>
+        <translation>hbase-site.xml, core-site.xml e hdfs-site.xml, ou o zip deles</translation>
+    </message>
+    <message>
+        <source>Choose Hadoop&apos;s files</source>
+        <translation>Escolher os arquivos do Hadoop</translation>
+    </message>
+    <message>
+        <source>Site files and their archives (*.xml *.zip *.tar.gz *.tgz)</source>
+        <translation>Arquivos site e seus pacotes (*.xml *.zip *.tar.gz *.tgz)</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port and path, HBase master, host names</source>
+        <translation>Porta e caminho do ZooKeeper, mestre do HBase, nomes de host</translation>
+    </message>
+    <message>
+        <source>optional: %1</source>
+        <translation>opcional: %1</translation>
     </message>
 </context>
 <context>
@@ -15516,6 +15800,45 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
             <numerusform>Este cluster foi importado de %n pasta de instalação: %1.</numerusform>
             <numerusform>Este cluster foi importado de %n pastas de instalação: %1.</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::InputBar</name>
+    <message>
+        <source>user</source>
+        <translation>usuário</translation>
+    </message>
+    <message>
+        <source>password</source>
+        <translation>senha</translation>
+    </message>
+    <message>
+        <source>Taken from the URL: %1</source>
+        <translation>Incorporado da URL: %1</translation>
+    </message>
+    <message>
+        <source>Not taken, because a plan contains no secrets: %1.</source>
+        <translation>Não incorporado, porque um plano não contém segredos: %1.</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>Escolher...</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>Desfazer</translation>
+    </message>
+    <message>
+        <source>pasted values</source>
+        <translation>valores colados</translation>
+    </message>
+    <message>
+        <source>Nothing was taken</source>
+        <translation>Nada foi incorporado</translation>
+    </message>
+    <message>
+        <source>The URL has no password, so check the user and the password.</source>
+        <translation>A URL não contém senha; verifique o usuário e a senha.</translation>
     </message>
 </context>
 <context>
@@ -16316,10 +16639,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Em cada nó, este link aponta para a pasta de instalação.</translation>
     </message>
     <message>
-        <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
-        <translation>Uma linha por nó. Um intervalo como 192.0.2.[21-27] em uma célula preenche as linhas abaixo dela.</translation>
-    </message>
-    <message>
         <source>No load balancer</source>
         <translation>Sem balanceador de carga</translation>
     </message>
@@ -16382,6 +16701,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Show ports, names and heap</source>
         <translation>Mostrar portas, nomes e heap</translation>
+    </message>
+    <message>
+        <source>One row per node. Paste a spreadsheet, or type a range such as 192.0.2.[21-27] to fill the rows.</source>
+        <translation>Uma linha por nó. Cole uma planilha ou digite um intervalo como 192.0.2.[21-27].</translation>
     </message>
 </context>
 <context>
@@ -17475,10 +17798,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>&amp;Editar URL</translation>
     </message>
     <message>
-        <source>Add URL parameters, or paste a JDBC URL</source>
-        <translation>Adicione parâmetros de URL ou cole uma URL JDBC</translation>
-    </message>
-    <message>
         <source>change to host and port</source>
         <translation>mudança para host e porta</translation>
     </message>
@@ -17505,6 +17824,18 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Driver, URL, separate users, another server</source>
         <translation>Driver, URL, usuários, outro servidor</translation>
+    </message>
+    <message>
+        <source>optional: %1</source>
+        <translation>opcional: %1</translation>
+    </message>
+    <message>
+        <source>A host, or a JDBC URL</source>
+        <translation>Um host ou uma URL JDBC</translation>
+    </message>
+    <message>
+        <source>Add URL parameters</source>
+        <translation>Adicionar parâmetros de URL</translation>
     </message>
 </context>
 <context>

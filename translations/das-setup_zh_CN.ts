@@ -2704,14 +2704,6 @@
         <translation>请输入 ZooKeeper 主机</translation>
     </message>
     <message>
-        <source>Enter host names only</source>
-        <translation>请只输入主机名</translation>
-    </message>
-    <message>
-        <source>Enter only the hosts. The port has its own field.</source>
-        <translation>请只输入主机。端口有专门的字段。</translation>
-    </message>
-    <message>
         <source>The quorum contains a host twice</source>
         <translation>仲裁组中有重复的主机</translation>
     </message>
@@ -3804,10 +3796,6 @@
     <message>
         <source>DAS does not support it. Use an HBase whose hbase.security.authentication is simple</source>
         <translation>DAS 不支持它。请使用 hbase.security.authentication 为 simple 的 HBase</translation>
-    </message>
-    <message>
-        <source>Set eventStore/znodeParent in the plan file to the znode that HBase uses</source>
-        <translation>请在方案文件中将 eventStore/znodeParent 设为 HBase 使用的 znode</translation>
     </message>
     <message>
         <source>not the address of a server of HBase</source>
@@ -10912,10 +10900,6 @@
         <translation>要避免使用链接，请为所有分析器指定相同的安装文件夹</translation>
     </message>
     <message>
-        <source>Remove the port from %1</source>
-        <translation>请删除 %1 中的端口</translation>
-    </message>
-    <message>
         <source>The plan has no IP address for %1</source>
         <translation>计划中没有 %1 的 IP 地址</translation>
     </message>
@@ -12042,10 +12026,6 @@
     <message>
         <source>Give the cluster its own key pair on the Security page, or run `das-setup keys`</source>
         <translation>请在“安全”页面为集群配置专用密钥对，或运行 `das-setup keys`</translation>
-    </message>
-    <message>
-        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. To keep them, remove registry/mount from the plan file.</source>
-        <translation>方案会用共享注册表替换本地注册表。曾在没有共享注册表的情况下运行过的服务器会因此删除其仪表板和设置，且无法通过撤销还原。要保留它们，请从方案文件中删除 registry/mount。</translation>
     </message>
     <message>
         <source>The nodes would lose their key, and get another one. Publishers that trust only the current certificate could no longer connect. To save the key first, copy the keystore from a node, or run `das-setup keys --from-nodes`.</source>
@@ -13479,14 +13459,6 @@
         <translation>Subversion 密码将以不加密的方式发送</translation>
     </message>
     <message>
-        <source>Use an https URL, or agree to plain HTTP. In the plan file, that is deploymentSync/allowPlainHttp.</source>
-        <translation>请使用 https URL，或同意使用明文 HTTP。在方案文件中对应 deploymentSync/allowPlainHttp。</translation>
-    </message>
-    <message>
-        <source>Send it over plain HTTP</source>
-        <translation>通过明文 HTTP 发送</translation>
-    </message>
-    <message>
         <source>%1 is too old for Connector/J 8. Without encryption, the nodes can use %2 and the URL parameters %3</source>
         <translation>%1 对 Connector/J 8 来说太旧。在不加密的情况下，节点可以使用 %2 和 URL 参数 %3</translation>
     </message>
@@ -13565,6 +13537,274 @@
     <message>
         <source>Check the server&apos;s certificate and tls_version, or replace sslMode with useSSL=false in the JDBC URL</source>
         <translation>请检查服务器的证书和 tls_version，或在 JDBC URL 中将 sslMode 替换为 useSSL=false</translation>
+    </message>
+    <message>
+        <source>The files name no ZooKeeper quorum. Add hbase-site.xml.</source>
+        <translation>这些文件未指定 ZooKeeper 仲裁组。请添加 hbase-site.xml。</translation>
+    </message>
+    <message>
+        <source>Takes the event store from Hadoop&apos;s site files, their folder or their zip</source>
+        <translation>从 Hadoop 的 site 文件、其文件夹或 zip 中获取事件存储</translation>
+    </message>
+    <message>
+        <source>Its key in the plan is eventStore/znodeParent</source>
+        <translation>它在方案中的键是 eventStore/znodeParent</translation>
+    </message>
+    <message>
+        <source>The file is a certificate or a key, and not a keystore. Put both into one with openssl pkcs12 -export</source>
+        <translation>该文件是证书或密钥，而不是密钥库。请用 openssl pkcs12 -export 将两者放入一个密钥库</translation>
+    </message>
+    <message>
+        <source>has more than %L1 characters</source>
+        <translation>超过 %L1 个字符</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a pool setting.</source>
+        <translation>“%1”不是连接池设置。</translation>
+    </message>
+    <message>
+        <source>The value &quot;%1&quot; of %2 is not valid.</source>
+        <translation>%2 的值“%1”无效。</translation>
+    </message>
+    <message>
+        <source>The URL has no host, or no place for the name of a database</source>
+        <translation>URL 中没有主机，或没有放置数据库名称的位置</translation>
+    </message>
+    <message>
+        <source>Driver class</source>
+        <translation>驱动程序类</translation>
+    </message>
+    <message>
+        <source>Sets driverClassName in every datasource of this connection.</source>
+        <translation>设置此连接的每个数据源中的 driverClassName。</translation>
+    </message>
+    <message>
+        <source>Sets these elements in every datasource of this connection. Enter each as name=value, separated by commas.</source>
+        <translation>在此连接的每个数据源中设置这些元素。按“名称=值”输入，用逗号分隔。</translation>
+    </message>
+    <message>
+        <source>Decides what happens to the dashboards and settings that a node has in its local registry.</source>
+        <translation>决定如何处理节点本地注册表中的仪表板和设置。</translation>
+    </message>
+    <message>
+        <source>&amp;ZooKeeper quorum</source>
+        <translation>ZooKeeper 仲裁组(&amp;Z)</translation>
+    </message>
+    <message>
+        <source>Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the hosts with commas. Each may have a port.</source>
+        <translation>设置 analytics-datasources.xml 中的 hbase.zookeeper.quorum。用逗号分隔主机，每个主机都可以带端口。</translation>
+    </message>
+    <message>
+        <source>ZooKeeper path</source>
+        <translation>ZooKeeper 路径</translation>
+    </message>
+    <message>
+        <source>Where HBase keeps its state in ZooKeeper, usually /hbase. Sets zookeeper.znode.parent in analytics-datasources.xml.</source>
+        <translation>HBase 在 ZooKeeper 中保存状态的位置，通常为 /hbase。设置 analytics-datasources.xml 中的 zookeeper.znode.parent。</translation>
+    </message>
+    <message>
+        <source>Send the password without encryption</source>
+        <translation>不加密发送密码</translation>
+    </message>
+    <message>
+        <source>With an http:// URL, anybody on the network can read the password.</source>
+        <translation>使用 http:// URL 时，网络上的任何人都能读取密码。</translation>
+    </message>
+    <message>
+        <source>is incomplete, or has no core-site.xml, hdfs-site.xml or hbase-site.xml</source>
+        <translation>不完整，或不含 core-site.xml、hdfs-site.xml 或 hbase-site.xml</translation>
+    </message>
+    <message>
+        <source>has more than %1 site files; choose those of one cluster</source>
+        <translation>包含超过 %1 个 site 文件；请选择同一个集群的文件</translation>
+    </message>
+    <message>
+        <source>The text has more than %L1 characters.</source>
+        <translation>文本超过 %L1 个字符。</translation>
+    </message>
+    <message>
+        <source>A &lt;property&gt; in the text is incomplete. Copy the whole file.</source>
+        <translation>文本中有不完整的 &lt;property&gt;。请复制整个文件。</translation>
+    </message>
+    <message>
+        <source>another %1 has a different %2; choose the files of one cluster</source>
+        <translation>另一个 %1 的 %2 不同；请选择同一个集群的文件</translation>
+    </message>
+    <message>
+        <source>%1 uses %2, which these files do not define</source>
+        <translation>%1 使用了这些文件未定义的 %2</translation>
+    </message>
+    <message>
+        <source>%1 has too many variables, or refers to itself</source>
+        <translation>%1 的变量过多，或引用了自身</translation>
+    </message>
+    <message>
+        <source>is larger than 1 MB, so it is not a site file of Hadoop</source>
+        <translation>大于 1 MB，因此不是 Hadoop 的 site 文件</translation>
+    </message>
+    <message>
+        <source>is not a site file of Hadoop, such as hbase-site.xml</source>
+        <translation>不是 hbase-site.xml 这样的 Hadoop site 文件</translation>
+    </message>
+    <message>
+        <source>The files name neither a ZooKeeper quorum nor an HDFS. Ask for hbase-site.xml, core-site.xml and hdfs-site.xml.</source>
+        <translation>这些文件既未指定 ZooKeeper 仲裁组，也未指定 HDFS。请索取 hbase-site.xml、core-site.xml 和 hdfs-site.xml。</translation>
+    </message>
+    <message>
+        <source>The files ask for Kerberos, which DAS does not support. The nodes cannot use this cluster.</source>
+        <translation>这些文件要求使用 DAS 不支持的 Kerberos。节点无法使用此集群。</translation>
+    </message>
+    <message>
+        <source>The files include %1, which was not read.</source>
+        <translation>这些文件包含了未读取的 %1。</translation>
+    </message>
+    <message>
+        <source>The quorum of these files is localhost, which works only on the host of HBase. Enter the name of that host.</source>
+        <translation>这些文件中的仲裁组是 localhost，仅在 HBase 所在主机上有效。请输入该主机的名称。</translation>
+    </message>
+    <message>
+        <source>If %1 is a nameservice, add hdfs-site.xml, which names its NameNodes.</source>
+        <translation>如果 %1 是名称服务，请添加列出其 NameNode 的 hdfs-site.xml。</translation>
+    </message>
+    <message>
+        <source>The text has no row with the name and the IP address of a host.</source>
+        <translation>文本中没有包含主机名称和 IP 地址的行。</translation>
+    </message>
+    <message>
+        <source>The text has no column with the names, addresses or roles of nodes.</source>
+        <translation>文本中没有包含节点名称、地址或角色的列。</translation>
+    </message>
+    <message>
+        <source>The table has several columns of addresses. Copy only the one at which the nodes reach each other, or give it the heading &quot;Address&quot;.</source>
+        <translation>表格中有多列地址。请只复制节点之间互相访问所用的那一列，或将其标题设为“Address”。</translation>
+    </message>
+    <message>
+        <source>The table has more than %L1 rows.</source>
+        <translation>表格超过 %L1 行。</translation>
+    </message>
+    <message>
+        <source>The table has more than %L1 columns.</source>
+        <translation>表格超过 %L1 列。</translation>
+    </message>
+    <message>
+        <source>is not a text file. Save it as CSV, or copy its cells</source>
+        <translation>不是文本文件。请将其另存为 CSV，或复制其单元格</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n other rows were not taken.</source>
+        <translation>
+            <numerusform>另有 %n 行未被采用。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The plan replaces the local registries with the shared one. A server that has run without the shared registry then deletes its dashboards and settings, and no undo restores them. To keep them, change the registry mount on the Databases page (registry/mount).</source>
+        <translation>方案会用共享注册表替换本地注册表。曾在没有共享注册表的情况下运行的服务器将删除其仪表板和设置，且无法通过撤销恢复。要保留它们，请在“数据库”页面更改注册表挂载方式 (registry/mount)。</translation>
+    </message>
+    <message>
+        <source>Enter each server as host or host:port</source>
+        <translation>请按“主机”或“主机:端口”输入每台服务器</translation>
+    </message>
+    <message>
+        <source>Use %1 as the ZooKeeper path</source>
+        <translation>将 %1 用作 ZooKeeper 路径</translation>
+    </message>
+    <message>
+        <source>The URL contains a password</source>
+        <translation>URL 中包含密码</translation>
+    </message>
+    <message>
+        <source>Move it to the field User</source>
+        <translation>移到“用户”字段</translation>
+    </message>
+    <message>
+        <source>Use an https URL, or agree to plain HTTP (deploymentSync/allowPlainHttp).</source>
+        <translation>请使用 https URL，或同意使用明文 HTTP (deploymentSync/allowPlainHttp)。</translation>
+    </message>
+    <message>
+        <source>Enter the ZooKeeper path that HBase uses</source>
+        <translation>请输入 HBase 使用的 ZooKeeper 路径</translation>
+    </message>
+    <message>
+        <source>complete URL</source>
+        <translation>完整 URL</translation>
+    </message>
+    <message>
+        <source>parameters</source>
+        <translation>参数</translation>
+    </message>
+    <message>
+        <source>server</source>
+        <translation>服务器</translation>
+    </message>
+    <message>
+        <source>Read from the pasted properties</source>
+        <translation>已读取粘贴的属性</translation>
+    </message>
+    <message>
+        <source>Read from %1</source>
+        <translation>已读取 %1</translation>
+    </message>
+    <message>
+        <source>The files name no HDFS. Add core-site.xml.</source>
+        <translation>这些文件未指定 HDFS。请添加 core-site.xml。</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n host names taken</source>
+        <translation>
+            <numerusform>已采用 %n 个主机名</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n rows taken</source>
+        <translation>
+            <numerusform>已采用 %n 行</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Allow HTTP</source>
+        <translation>允许 HTTP</translation>
+    </message>
+    <message>
+        <source>Select the cell for this value.</source>
+        <translation>请为此值选择单元格。</translation>
+    </message>
+    <message>
+        <source>The text has no URL for this page.</source>
+        <translation>文本中没有适用于此页面的 URL。</translation>
+    </message>
+    <message>
+        <source>The text has several URLs. Copy only one of them.</source>
+        <translation>文本中有多个 URL。请只复制其中一个。</translation>
+    </message>
+    <message>
+        <source>These are no roles: %1.</source>
+        <translation>以下不是角色：%1。</translation>
+    </message>
+    <message>
+        <source>column %1</source>
+        <translation>第 %1 列</translation>
+    </message>
+    <message>
+        <source>Not taken: %1.</source>
+        <translation>未采用：%1。</translation>
+    </message>
+    <message>
+        <source>The database %1 was not taken, because the cluster needs several.</source>
+        <translation>集群需要多个数据库，因此未采用数据库 %1。</translation>
+    </message>
+    <message>
+        <source>The user %1 was not taken, because the cluster needs several.</source>
+        <translation>集群需要多个用户，因此未采用用户 %1。</translation>
+    </message>
+    <message numerus="yes">
+        <source>The quorum has %n servers, and the ZooKeeper path is %1.</source>
+        <translation>
+            <numerusform>仲裁组有 %n 台服务器，ZooKeeper 路径为 %1。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Taken: %1</source>
+        <translation>已采用：%1</translation>
     </message>
 </context>
 <context>
@@ -14337,6 +14577,26 @@ before: %2</source>
         <source>Local registry of each node</source>
         <translation>每个节点的本地注册表</translation>
     </message>
+    <message>
+        <source>Schema</source>
+        <translation>模式</translation>
+    </message>
+    <message>
+        <source>The schema with the tables, on PostgreSQL. Leave it empty for the default.</source>
+        <translation>PostgreSQL 中存放表的模式。留空则使用默认值。</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>The complete JDBC URL of this database. Leave it empty to use the connection.</source>
+        <translation>此数据库的完整 JDBC URL。留空则使用连接。</translation>
+    </message>
+    <message>
+        <source>change of a database</source>
+        <translation>更改数据库</translation>
+    </message>
 </context>
 <context>
     <name>das::DatabasesPage</name>
@@ -14443,18 +14703,6 @@ before: %2</source>
         <translation>请使用节点包中的 %1 创建表。</translation>
     </message>
     <message>
-        <source>Most clusters need only one database server. Enter its host, user and password. The connection is tested when you leave a field, and the test changes nothing. A changed address gets the password only when you click &quot;Sign in&quot;.
-
-&quot;Create&quot; adds the missing databases and their tables, and changes nothing else.
-
-If the databases are on several servers, add connections under &quot;More options&quot;.</source>
-        <translation>大多数集群只需要一台数据库服务器。请输入其主机、用户和密码。离开字段时会测试连接，测试不会更改任何内容。地址更改后，只有点击“登录”才会向其发送密码。
-
-“创建”会添加缺少的数据库及其表，不会更改其他内容。
-
-如果数据库位于多台服务器上，请在“更多选项”下添加连接。</translation>
-    </message>
-    <message>
         <source>Hide tabl&amp;e</source>
         <translation>隐藏表格(&amp;E)</translation>
     </message>
@@ -14481,6 +14729,26 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>&amp;Create databases</source>
         <translation>创建数据库(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Most clusters need only one database server. Enter its host, user and password, or paste its JDBC URL into any field. The connection is tested when you leave a field, and the test changes nothing. A changed address gets the password only when you click &quot;Sign in&quot;.
+
+&quot;Create&quot; adds the missing databases and their tables, and changes nothing else.
+
+If the databases are on several servers, add connections under &quot;More options&quot;.</source>
+        <translation>大多数集群只需要一台数据库服务器。请输入其主机、用户和密码。离开字段时会测试连接，测试不会更改任何内容。地址更改后，只有点击“登录”才会向其发送密码。 也可以将 JDBC URL 粘贴到任意字段。
+
+“创建”会添加缺少的数据库及其表，不会更改其他内容。
+
+如果数据库位于多台服务器上，请在“更多选项”下添加连接。</translation>
+    </message>
+    <message>
+        <source>Hide the local registries</source>
+        <translation>隐藏本地注册表</translation>
+    </message>
+    <message>
+        <source>Delete the local registries</source>
+        <translation>删除本地注册表</translation>
     </message>
 </context>
 <context>
@@ -14796,6 +15064,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>change of the SVN client libraries</source>
         <translation>更改 SVN 客户端库</translation>
     </message>
+    <message>
+        <source>repository</source>
+        <translation>仓库</translation>
+    </message>
 </context>
 <context>
     <name>das::DeviationList</name>
@@ -14916,20 +15188,8 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>使用“数据库”页面中的服务器。</translation>
     </message>
     <message>
-        <source>&amp;ZooKeeper quorum</source>
-        <translation>ZooKeeper 仲裁组(&amp;Z)</translation>
-    </message>
-    <message>
-        <source>change of the ZooKeeper quorum</source>
-        <translation>更改 ZooKeeper 仲裁组</translation>
-    </message>
-    <message>
         <source>change of the event store</source>
         <translation>更改事件存储</translation>
-    </message>
-    <message>
-        <source>Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the hosts with commas.</source>
-        <translation>设置 analytics-datasources.xml 中的 hbase.zookeeper.quorum。各主机用英文逗号分隔。</translation>
     </message>
     <message>
         <source>Use HBase for large event volumes. It needs a running Hadoop cluster whose host names every node can resolve. %1 is sufficient for tests and few events.</source>
@@ -14956,8 +15216,28 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>每天都会永久删除更早的事件和 Spark 结果。</translation>
     </message>
     <message>
-        <source>ZooKeeper port, HBase master, host names</source>
-        <translation>ZooKeeper 端口、HBase Master、主机名</translation>
+        <source>Drop or paste Hadoop&apos;s files</source>
+        <translation>拖放或粘贴 Hadoop 的文件</translation>
+    </message>
+    <message>
+        <source>hbase-site.xml, core-site.xml and hdfs-site.xml, or their zip</source>
+        <translation>hbase-site.xml、core-site.xml 和 hdfs-site.xml，或它们的 zip</translation>
+    </message>
+    <message>
+        <source>Choose Hadoop&apos;s files</source>
+        <translation>选择 Hadoop 的文件</translation>
+    </message>
+    <message>
+        <source>Site files and their archives (*.xml *.zip *.tar.gz *.tgz)</source>
+        <translation>site 文件及其压缩包 (*.xml *.zip *.tar.gz *.tgz)</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port and path, HBase master, host names</source>
+        <translation>ZooKeeper 端口和路径、HBase 主节点、主机名</translation>
+    </message>
+    <message>
+        <source>optional: %1</source>
+        <translation>可选：%1</translation>
     </message>
 </context>
 <context>
@@ -15437,6 +15717,45 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>
             <numerusform>此集群导入自 %n 个安装目录：%1。</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>das::InputBar</name>
+    <message>
+        <source>user</source>
+        <translation>用户</translation>
+    </message>
+    <message>
+        <source>password</source>
+        <translation>密码</translation>
+    </message>
+    <message>
+        <source>Taken from the URL: %1</source>
+        <translation>已从 URL 中采用：%1</translation>
+    </message>
+    <message>
+        <source>Not taken, because a plan contains no secrets: %1.</source>
+        <translation>方案不包含机密，因此未采用：%1。</translation>
+    </message>
+    <message>
+        <source>Choose...</source>
+        <translation>选择...</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>pasted values</source>
+        <translation>粘贴的值</translation>
+    </message>
+    <message>
+        <source>Nothing was taken</source>
+        <translation>未采用任何内容</translation>
+    </message>
+    <message>
+        <source>The URL has no password, so check the user and the password.</source>
+        <translation>URL 中没有密码，请检查用户和密码。</translation>
     </message>
 </context>
 <context>
@@ -16213,10 +16532,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>在每个节点上，此链接都指向安装目录。</translation>
     </message>
     <message>
-        <source>One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows below it.</source>
-        <translation>每个节点一行。在单元格中输入 192.0.2.[21-27] 这样的范围，可填充下方各行。</translation>
-    </message>
-    <message>
         <source>No load balancer</source>
         <translation>无负载均衡器</translation>
     </message>
@@ -16279,6 +16594,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Show ports, names and heap</source>
         <translation>显示端口、名称和堆</translation>
+    </message>
+    <message>
+        <source>One row per node. Paste a spreadsheet, or type a range such as 192.0.2.[21-27] to fill the rows.</source>
+        <translation>每个节点一行。粘贴电子表格，或输入 192.0.2.[21-27] 这样的范围来填充各行。</translation>
     </message>
 </context>
 <context>
@@ -17357,10 +17676,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>编辑 URL(&amp;L)</translation>
     </message>
     <message>
-        <source>Add URL parameters, or paste a JDBC URL</source>
-        <translation>添加 URL 参数，或粘贴 JDBC URL</translation>
-    </message>
-    <message>
         <source>change to host and port</source>
         <translation>改用主机和端口</translation>
     </message>
@@ -17387,6 +17702,18 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Driver, URL, separate users, another server</source>
         <translation>驱动程序、URL、独立用户、其他服务器</translation>
+    </message>
+    <message>
+        <source>optional: %1</source>
+        <translation>可选：%1</translation>
+    </message>
+    <message>
+        <source>A host, or a JDBC URL</source>
+        <translation>主机或 JDBC URL</translation>
+    </message>
+    <message>
+        <source>Add URL parameters</source>
+        <translation>添加 URL 参数</translation>
     </message>
 </context>
 <context>

@@ -76,6 +76,8 @@ add_library(das_wizard_setup STATIC
     frame/widgets/form.cpp
     frame/widgets/formrow.cpp
     frame/widgets/helppanel.cpp
+    frame/widgets/inputbar.cpp
+    frame/widgets/inputfilter.cpp
     frame/widgets/inputguard.cpp
     frame/widgets/logdialog.cpp
     frame/widgets/pagebody.cpp
@@ -109,6 +111,7 @@ add_library(das_wizard_setup STATIC
     frame/window/wizardwindow.cpp
     setup/databases/databasecreation.cpp
     setup/databases/databaseedits.cpp
+    setup/databases/databaseinput.cpp
     setup/databases/databasemodel.cpp
     setup/databases/databasespage.cpp
     setup/databases/databasetests.cpp
@@ -141,6 +144,7 @@ add_library(das_wizard_setup STATIC
     setup/diagram/diagrampainter.cpp
     setup/diagram/diagramview.cpp
     setup/diagram/plandrawing.cpp
+    setup/eventstore/eventstoreinput.cpp
     setup/eventstore/eventstorepage.cpp
     setup/eventstore/hadoophosts.cpp
     setup/eventstore/hostsmodel.cpp
@@ -149,6 +153,7 @@ add_library(das_wizard_setup STATIC
     setup/nodes/nodecolumns.cpp
     setup/nodes/nodedelegate.cpp
     setup/nodes/nodeedits.cpp
+    setup/nodes/nodeinput.cpp
     setup/nodes/nodespage.cpp
     setup/nodes/nodetable.cpp
     setup/nodes/nodetablemodel.cpp

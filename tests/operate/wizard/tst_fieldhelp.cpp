@@ -2,6 +2,7 @@
 
 #include "base/plan/sampleplan.h"
 #include "frame/page/planpage.h"
+#include "support/pagewalker.h"
 #include "support/testmain.h"
 #include "support/wizarddriver.h"
 
@@ -129,6 +130,7 @@ private slots:
         QVERIFY(driver.pressF1AndReadHelp().contains(u"\nDatabase: The name of the database"_s));
         QVERIFY(!driver.pressF1AndReadHelp().contains(u"\nURL: "_s));
         driver.click(u"advancedButton"_s);
+        test::settleLayouts();
         driver.click(u"editUrlButton"_s);
         QVERIFY(driver.pressF1AndReadHelp().contains(u"\nURL: The JDBC URL"_s));
         QVERIFY(!driver.pressF1AndReadHelp().contains(u"\nHost: "_s));

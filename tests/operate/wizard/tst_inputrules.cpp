@@ -365,7 +365,9 @@ private slots:
         PlanSession &session = user.driver().session();
         forEachOnAllPages<QLineEdit>(user, [&](QLineEdit &edit) {
             const auto before = std::pair(session.plan(), session.passwords().all());
-            const QString text = edit.parent()->inherits("QSpinBox") ? u"7"_s : u"h[1-2]"_s;
+            QString text = edit.parent()->inherits("QSpinBox") ? u"7"_s : u"h[1-2]"_s;
+            if (edit.objectName() == "poolEdit"_L1)
+                text = u"maxActive=7"_s; // A plan cannot hold any other form.
             edit.setFocus();
             edit.selectAll();
             user.type(text);

@@ -490,7 +490,7 @@ void TestDatabasesPage::navigating_to_a_setting_selects_its_tab_and_field_data()
     addCase("connections/*/password", "mysqlPasswordEdit", 0);
     addCase("connections/reports/password", "mysqlPasswordEdit", 1);
     addCase("connections/main/urlOptions", "editUrlButton", 0);
-    addCase("connections/reports/driverClass", "mysqlDriverJarButton", 1);
+    addCase("connections/reports/driverClass", "driverClassEdit", 1);
     addCase("databases/metrics/name", "databasesTable", 1, 2);
 }
 

@@ -44,8 +44,6 @@ private slots:
     void missing_host_names_exclude_ip_addresses();
     void paste_adds_and_updates_hosts();
     void pasted_names_are_shown_in_full();
-    void text_is_parsed_into_host_names_and_addresses_data();
-    void text_is_parsed_into_host_names_and_addresses();
     void hosts_model_stays_consistent();
     void tab_visits_the_fields_from_top_to_bottom();
     void navigating_to_a_host_setting_selects_its_row();
@@ -327,36 +325,6 @@ void TestEventStorePage::pasted_names_are_shown_in_full()
                 table->fontMetrics().horizontalAdvance(name));
 }
 
-void TestEventStorePage::text_is_parsed_into_host_names_and_addresses_data()
-{
-    QTest::addColumn<QString>("text");
-    QTest::addColumn<QStringList>("hosts");
-    QTest::newRow("hosts file") << u"# Hadoop\n10.0.0.1 a a.example.com # first\n\n"_s
-                                << QStringList{u"a=10.0.0.1"_s, u"a.example.com=10.0.0.1"_s};
-    QTest::newRow("spreadsheet, name first")
-        << u"a\t10.0.0.1\r\nb\t10.0.0.2"_s << QStringList{u"a=10.0.0.1"_s, u"b=10.0.0.2"_s};
-    QTest::newRow("several pairs on one line, address first")
-        << u"192.0.2.167 master 192.0.2.172 slave2 192.0.2.168 slave1"_s
-        << QStringList{u"master=192.0.2.167"_s, u"slave2=192.0.2.172"_s, u"slave1=192.0.2.168"_s};
-    QTest::newRow("several pairs, name first")
-        << u"a 10.0.0.1, b 10.0.0.2"_s << QStringList{u"a=10.0.0.1"_s, u"b=10.0.0.2"_s};
-    QTest::newRow("loopback entries are ignored")
-        << u"127.0.0.1 localhost\n::1 ip6-localhost\n127.0.1.1 my-pc\n10.0.0.1 a"_s
-        << QStringList{u"a=10.0.0.1"_s};
-    QTest::newRow("no address") << u"just words"_s << QStringList{};
-    QTest::newRow("no name") << u"10.0.0.1"_s << QStringList{};
-}
-
-void TestEventStorePage::text_is_parsed_into_host_names_and_addresses()
-{
-    QFETCH(const QString, text);
-    QFETCH(const QStringList, hosts);
-    QStringList parsedHosts;
-    for (const HostEntry &host : parseHostEntries(text))
-        parsedHosts.append(host.name + u'=' + host.address);
-    QCOMPARE(parsedHosts, hosts);
-}
-
 void TestEventStorePage::hosts_model_stays_consistent()
 {
     PlanSession session;
@@ -379,9 +347,10 @@ void TestEventStorePage::tab_visits_the_fields_from_top_to_bottom()
         if (tabStop->isVisible() && tabStop->isEnabled() && tabStop->focusProxy() == nullptr)
             names.append(tabStop->objectName());
     names.removeAll(QString());
-    QCOMPARE(names.join(u' '),
-             u"hbaseRadio databaseRadio zookeeperQuorumEdit hdfsEdit keepDaysEdit "
-             "advancedButton testConnection addHostButton pasteHostsButton hostsTable"_s);
+    QCOMPARE(
+        names.join(u' '),
+        u"hbaseRadio databaseRadio chooseInputButton zookeeperQuorumEdit hdfsEdit keepDaysEdit "
+        "advancedButton testConnection addHostButton pasteHostsButton hostsTable"_s);
 }
 
 void TestEventStorePage::navigating_to_a_host_setting_selects_its_row()

@@ -21,7 +21,6 @@ class TestNodeRanges : public QObject {
 private slots:
     void range_expands_to_its_values_data();
     void range_expands_to_its_values();
-    void pasted_column_keeps_its_rows();
     void invalid_range_is_refused_data();
     void invalid_range_is_refused();
     void names_addresses_and_folders_are_incremented_data();
@@ -64,14 +63,6 @@ void TestNodeRanges::range_expands_to_its_values()
     const auto expandedValues = expandRangePatterns(text);
     QVERIFY(expandedValues.has_value());
     QCOMPARE(*expandedValues, values);
-}
-
-void TestNodeRanges::pasted_column_keeps_its_rows()
-{
-    QCOMPARE(expandCellRange(NodeColumn::Address, u"10.0.0.1\r\n\r\n10.0.0.3\r\n"_s),
-             (QStringList{u"10.0.0.1"_s, {}, u"10.0.0.3"_s}));
-    QCOMPARE(expandCellRange(NodeColumn::Id, u"das1\r\ndas2\r\n"_s),
-             (QStringList{u"das1"_s, u"das2"_s}));
 }
 
 void TestNodeRanges::invalid_range_is_refused_data()

@@ -8,7 +8,7 @@
 #include "frame/widgets/controls.h"
 #include "frame/widgets/planissuelist.h"
 #include "frame/widgets/screenreader.h"
-#include "setup/services/databases/databasefixes.h"
+#include "setup/services/probecatalog.h"
 
 #include <QAbstractSpinBox>
 #include <QApplication>
@@ -296,7 +296,7 @@ QList<CheckAction> ConnectionPanel::problemActions(const ProbeReport &problem)
     if (problem.facts.fix == SuggestedFix::CreateTables)
         return {{tr("Create tables"), u"createTablesButton"_s,
                  [this] { emit createTablesRequested(); }}};
-    const Fix fix = fixSuggestedByDatabaseTest(problem.facts.fix, problem.target);
+    const Fix fix = fixSuggestedByTest(problem);
     if (!fix.apply)
         return {};
     return {{fix.label, u"connectionFixButton"_s, [this, fix] {

@@ -52,7 +52,7 @@ bool isProblemReport(const ProbeReport &report)
 QString summaryWithServer(const ProbeReport &report)
 {
     const bool namesServer = report.summary.contains(report.target) ||
-                             report.summary.endsWith(u' ' + report.target.section(u':', 0, -2));
+                             report.summary.endsWith(u' ' + readHost(report.target).name);
     return namesServer ? report.summary : report.target + u": "_s + report.summary;
 }
 

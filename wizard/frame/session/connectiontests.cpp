@@ -4,7 +4,6 @@
 #include "frame/session/plansession.h"
 #include "frame/session/sessioninput.h"
 #include "setup/services/assessreadiness.h"
-#include "setup/services/databases/databasefixes.h"
 #include "setup/services/databases/nodedrivers.h"
 #include "setup/services/probecatalog.h"
 #include "setup/services/probestate.h"
@@ -371,7 +370,7 @@ void ConnectionTests::reportIssuesToSession()
 {
     QList<Issue> issues;
     for (const ProbeReport &report : mergedProblems(reports())) {
-        const Fix suggestedPlanFix = fixSuggestedByDatabaseTest(report.facts.fix, report.target);
+        const Fix suggestedPlanFix = fixSuggestedByTest(report);
         issues.append(
             {.id = u"test."_s + serviceWithId(report.service).name,
              .severity = report.status == State::Error ? Severity::Error : Severity::Warning,

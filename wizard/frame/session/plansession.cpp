@@ -6,6 +6,7 @@
 #include "base/plan/databases.h"
 #include "base/plan/planjson.h"
 #include "base/plan/planpaths.h"
+#include "base/plan/planvalues.h"
 #include "base/plan/secretsfile.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
@@ -27,6 +28,7 @@
 #include <QUuid>
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 namespace das {
@@ -41,6 +43,23 @@ bool hasInstalledDriver(const PackInspectionResults &packs, const DatabaseType &
     };
     return (packs.source && hasDriver(*packs.source)) ||
            std::ranges::any_of(packs.homes, hasDriver);
+}
+
+/// Removes the passwords from the URLs that `plan` has gained since `previous`, in whichever field
+/// they were entered. Those of a plan file stay, so that the user sees their error first.
+void removeNewUrlPasswords(ClusterPlan &plan, const ClusterPlan &previous)
+{
+    for (const PlanValue &value : allPlanValues(plan)) {
+        const bool isList = value.value.typeId() == QMetaType::QStringList;
+        if (!isList && !value.value.toString().contains(u':'))
+            continue;
+        const QStringList texts = value.value.toStringList();
+        const auto safeTexts =
+            texts | std::views::transform(withoutUrlPassword) | std::ranges::to<QStringList>();
+        if (safeTexts != texts &&
+            valueAt(previous, value.key).value_or(PlanValue()).value != value.value)
+            setValueAt(plan, value.key, isList ? QVariant(safeTexts) : safeTexts.first());
+    }
 }
 
 } // namespace
@@ -63,6 +82,10 @@ public:
     void undo() override { m_session.setPlan(m_planBeforeChange); }
     void redo() override { m_session.setPlan(m_planAfterChange); }
     int id() const override { return 1; }
+    bool isTypingOfGroup(int undoMergeGroupId) const
+    {
+        return !m_undoMergeKey.isEmpty() && m_undoMergeGroupId == undoMergeGroupId;
+    }
 
     bool mergeWith(const QUndoCommand *other) override
     {
@@ -108,6 +131,7 @@ void PlanSession::update(const QString &undoText, const PlanEdit &change, const 
 {
     ClusterPlan changed = m_plan;
     change(changed);
+    removeNewUrlPasswords(changed, m_plan);
     if (changed == m_plan)
         return;
     if (m_shouldRecomputeDefaults)
@@ -128,6 +152,14 @@ void PlanSession::update(const QString &undoText, const PlanEdit &change, const 
 void PlanSession::endUndoMerging()
 {
     ++m_undoMergeGroupId;
+}
+
+void PlanSession::undoTyping()
+{
+    const auto *last =
+        dynamic_cast<const PlanCommand *>(m_undoStack.command(m_undoStack.index() - 1));
+    if (last != nullptr && last->isTypingOfGroup(m_undoMergeGroupId))
+        m_undoStack.undo();
 }
 
 void PlanSession::typeInCell(const std::function<void()> &store)

@@ -60,10 +60,12 @@ public:
     ClusterPlan planWithDownloadedJars() const;
     /// Applies `change` to the plan as one undo step named `undoText`, such as "add 4 nodes". Does
     /// nothing if the plan stays the same. Consecutive updates with the same non-empty `mergeKey`,
-    /// such as keystrokes in one field, merge into one undo step.
+    /// such as keystrokes in one field, merge into one undo step. A password in a URL is left out.
     void update(const QString &undoText, const PlanEdit &change, const QString &mergeKey = {});
     /// Makes the next update() a separate undo step. Call this when a field loses the focus.
     void endUndoMerging();
+    /// Undoes the updates that have merged since endUndoMerging(), such as the typing in a field.
+    void undoTyping();
     QUndoStack &undoStack() { return m_undoStack; }
     /// Calls `store`, which passes the text that is being typed in a table cell to update(). The
     /// previous text is undone first, so that a half-typed name or range leaves no trace.

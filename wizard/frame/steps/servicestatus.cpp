@@ -32,7 +32,7 @@ DatabaseConnection connectionToServer(const ClusterPlan &plan, const ReadinessRo
     const QList<DatabaseConnection> connections =
         withConnectionsAddedFromJdbcUrls(plan).connections;
     for (const DatabaseConnection &connection : connections) {
-        const DatabaseHost host = hostsInFailoverOrder(connection).value(0);
+        const HostAndPort host = hostsInFailoverOrder(connection).value(0);
         if (formatHostAndPort(host.name, host.port) == server.address.section(u", "_s, 0, 0))
             return connection;
     }

@@ -5,6 +5,7 @@
 /// rows and fields, and the form then handles loading, saving, undo and the display of issues.
 #include "frame/session/plansession.h"
 #include "frame/widgets/formrow.h"
+#include "frame/widgets/inputfilter.h"
 
 #include <QList>
 #include <QTimer>
@@ -62,6 +63,10 @@ public:
     /// Scrolls `widget` fully into view, after pending layout changes have been applied.
     void scrollTo(QWidget *widget);
     PlanSession &session() const { return m_session; }
+    /// Declares that the fields may get a URL with a password. What could be one then stays out of
+    /// the plan while it is typed, and `handler` gets the whole text when the user leaves the
+    /// field.
+    void setUrlHandler(const InputHandler &handler) { m_urlHandler = handler; }
     /// Hides the issues for which `isExcluded` returns true, because the page shows them elsewhere.
     void setIssueExclusionFilter(const std::function<bool(const Issue &)> &isExcluded)
     {
@@ -84,6 +89,7 @@ private:
     QTimer m_endOfClickTimer;
     bool m_isUserTyping = false;
     std::function<bool(const Issue &)> m_isIssueExcluded;
+    InputHandler m_urlHandler;
     QString m_connectionName; ///< If empty, the form edits the plan's first connection.
 };
 

@@ -98,6 +98,7 @@ QLineEdit *FormRow::addLineEdit(const LineEditSpec &field)
 {
     auto *edit = new QLineEdit;
     edit->setPlaceholderText(field.placeholder);
+    edit->setMaxLength(kMaxPlanTextLength);
     const auto read = [this, field](const ClusterPlan &plan) {
         return field.read ? field.read(plan) : settingValue(plan, field.fieldKey).toString();
     };
@@ -112,9 +113,7 @@ QLineEdit *FormRow::addLineEdit(const LineEditSpec &field)
         }
     };
     addSettingField(field.fieldKey, field.objectName, edit, field.width, load);
-    // Connect to textChanged(), because Qt does not emit textEdited() for text that comes from
-    // dictation or completion.
-    connect(edit, &QLineEdit::textChanged, this, [=, this](const QString &text) {
+    const auto store = [=, this](const QString &text) {
         const QString planKey = m_form.withActualConnectionName(field.fieldKey);
         const auto write = [&](ClusterPlan &plan) {
             if (field.write)
@@ -124,16 +123,34 @@ QLineEdit *FormRow::addLineEdit(const LineEditSpec &field)
             *typedValue = read(plan);
         };
         m_form.session().update(undoTextForSetting(planKey), write, planKey);
+    };
+    // Connect to textChanged(), because Qt does not emit textEdited() for text that comes from
+    // dictation or completion.
+    connect(edit, &QLineEdit::textChanged, this, [this, store](const QString &text) {
+        store(m_form.m_urlHandler ? withoutUnfinishedPassword(text) : text);
     });
     connect(edit, &QLineEdit::editingFinished, this, [=, this] {
-        if (field.onEditingFinished)
-            m_form.session().update(undoTextForSetting(field.fieldKey), field.onEditingFinished,
-                                    m_form.withActualConnectionName(field.fieldKey));
+        const QString text = edit->text();
+        if (std::exchange(*typedValue, std::nullopt))
+            finishTypedText({.text = text, .target = edit, .isTyped = true}, field, store);
         m_form.session().endUndoMerging();
         typedValue->reset();
         load(m_form.session().plan());
     });
     return edit;
+}
+
+/// Completes the value of a field that the user has left. `store` writes a text to the plan.
+void FormRow::finishTypedText(const SentInput &input, const LineEditSpec &field,
+                              const std::function<void(const QString &)> &store)
+{
+    if (m_form.m_urlHandler && m_form.m_urlHandler(input))
+        return;
+    if (m_form.m_urlHandler)
+        store(withoutHostPassword(input.text));
+    if (field.onEditingFinished)
+        m_form.session().update(undoTextForSetting(field.fieldKey), field.onEditingFinished,
+                                m_form.withActualConnectionName(field.fieldKey));
 }
 
 QSpinBox *FormRow::addSpinBox(const QString &fieldKey, const QString &objectName)

@@ -22,6 +22,7 @@ namespace das {
 class FieldIssue;
 class Form;
 struct Issue;
+struct SentInput;
 
 /// The maximum widths, in characters, of the different kinds of input field. A field's width gives
 /// the user a hint of how long the value is expected to be.
@@ -45,7 +46,8 @@ struct LineEditSpec {
     /// An optional setter that stores the typed text in the plan. By default, the text goes into
     /// the plan setting that LineEditSpec::fieldKey names.
     std::function<void(ClusterPlan &, const QString &)> write = {};
-    /// An optional function that updates the plan when the user presses Enter or leaves the field.
+    /// An optional function that updates the plan when the user has typed, and presses Enter or
+    /// leaves the field.
     std::function<void(ClusterPlan &)> onEditingFinished = {};
 };
 
@@ -125,8 +127,10 @@ private:
         FieldLoader load;
     };
 
-    /// Adds `field` with the label and help text of the setting at `fieldKey`.
+    void finishTypedText(const SentInput &input, const LineEditSpec &field,
+                         const std::function<void(const QString &)> &store);
     void addCheckBox(const QString &fieldKey, const QString &objectName);
+    /// Adds `field` with the label and help text of the setting at `fieldKey`.
     void addSettingField(const QString &fieldKey, const QString &objectName, QWidget *field,
                          qreal width, const FieldLoader &load);
     QVariant settingValue(const ClusterPlan &plan, const QString &fieldKey) const;

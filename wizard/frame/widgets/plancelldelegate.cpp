@@ -51,6 +51,7 @@ QWidget *PlanCellDelegate::createLineEdit(QWidget *parent, const QStyleOptionVie
                                           const QModelIndex &index) const
 {
     auto *editor = static_cast<QLineEdit *>(CellDelegate::createEditor(parent, option, index));
+    editor->setMaxLength(kMaxPlanTextLength);
     if (index.data(IsPasswordRole).toBool())
         editor->setEchoMode(QLineEdit::Password);
     connect(editor, &QLineEdit::textEdited, this,

@@ -2,15 +2,11 @@
 
 #include "base/support/text.h"
 
-#include <QRegularExpression>
-
 #include <algorithm>
 
 namespace das {
 
 namespace {
-
-const QString kDatabaseNamePlaceholder = u"{database}"_s;
 
 /// Returns the default user name for a database, such as "das_event_store" for the event store.
 /// The name is in upper case for servers such as Oracle, which use the user name as the schema.
@@ -61,7 +57,7 @@ QString connectionTitle(const DatabaseConnection &connection)
         return connection.url.isEmpty() ? QString(connection.type->title)
                                         : Text::tr("%1 (custom URL)").arg(connection.type->title);
     QStringList hosts;
-    for (const DatabaseHost &host : hostsInFailoverOrder(connection))
+    for (const HostAndPort &host : hostsInFailoverOrder(connection))
         hosts.append(shortHostName(host.name));
     const QString lastHost = hosts.takeLast();
     const QString hostListText =
@@ -129,34 +125,6 @@ void changeConnectionType(ClusterPlan &plan, const QString &name, const Database
         if (&plan.connectionForDatabase(database) == &connection)
             adaptToDatabaseType(plan, database, sharedDatabase, oldType, type);
     }
-}
-
-void setUrl(DatabaseConnection &connection, const QString &url)
-{
-    const DatabaseType *type = databaseTypeOfUrl(url);
-    if (type != nullptr && type != connection.type)
-        changeDatabaseType(connection, *type);
-    connection.url = url;
-    const std::optional<DatabaseUrl> parsedUrl = readJdbcUrl(url);
-    if (!parsedUrl) {
-        // The connection test needs a host, but the URL could not be parsed. Parse it again without
-        // its subprotocol, such as "loadbalance:" in jdbc:mysql:loadbalance://db1,db2/.
-        static const QRegularExpression subprotocolPattern(u"\\A(jdbc:[a-z]+:)[a-z:+]+(?=//)"_s);
-        const std::optional<DatabaseUrl> urlWithoutSubprotocol =
-            readJdbcUrl(QString(url).replace(subprotocolPattern, u"\\1"_s));
-        connection.host = urlWithoutSubprotocol ? urlWithoutSubprotocol->host : QString();
-        connection.port =
-            urlWithoutSubprotocol ? urlWithoutSubprotocol->port.toInt() : connection.port;
-        return;
-    }
-    connection.host = parsedUrl->host;
-    connection.port = parsedUrl->port.toInt();
-    connection.urlOptions = parsedUrl->options;
-    connection.service = parsedUrl->service;
-    connection.sid = parsedUrl->sid;
-    connection.instance = parsedUrl->instance;
-    if (connection.type->buildUrl(connection, kDatabaseNamePlaceholder) == url)
-        connection.url.clear();
 }
 
 void clearRedundantCustomUrl(DatabaseConnection &connection)

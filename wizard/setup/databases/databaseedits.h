@@ -25,10 +25,6 @@ void removeConnection(ClusterPlan &plan, const QString &name);
 /// old type get the default names of the new type.
 void changeConnectionType(ClusterPlan &plan, const QString &name, const DatabaseType &type);
 
-/// Parses a JDBC URL into the connection's type, host, port and parameters. The URL may contain
-/// {database} as a placeholder for the database name. If those fields cannot reproduce the URL
-/// exactly, the connection also stores the URL itself.
-void setUrl(DatabaseConnection &connection, const QString &url);
 /// Clears the connection's custom JDBC URL if the host, port and parameter fields generate an
 /// equivalent URL. The comparison ignores a password in the custom URL, so that password is lost
 /// when the URL is cleared.

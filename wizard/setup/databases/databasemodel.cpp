@@ -18,6 +18,12 @@ const SharedDatabase *sharedDatabaseForKey(const QString &databaseKey)
     return found == sharedDatabases().end() ? nullptr : &*found;
 }
 
+Database Databases::*databaseOfRow(const DatabaseRow &row)
+{
+    const SharedDatabase *sharedDatabase = sharedDatabaseForKey(row.databaseJsonKey);
+    return sharedDatabase == nullptr ? &Databases::local : sharedDatabase->member;
+}
+
 QString embeddedDatabaseText()
 {
     return DatabaseModel::tr("H2 file on each node");
@@ -46,6 +52,9 @@ bool isEditable(const DatabaseRow &row, int column)
         return !isOnlyLocationEditable || (row.isSchema && row.canChooseStorageLocation);
     case DatabaseModel::PasswordColumn:
         return !isOnlyLocationEditable;
+    case DatabaseModel::SchemaColumn:
+    case DatabaseModel::UrlColumn:
+        return row.isOnServer;
     default:
         return column == DatabaseModel::ConnectionColumn;
     }
@@ -71,6 +80,14 @@ DatabaseModel::DatabaseModel(PlanSession &session, QObject *parent)
             .text = &DatabaseRow::password,
             .help = tr("The password of this user. Leave it empty to use the one above. It is not "
                        "saved in the plan.")},
+           {.title = tr("Schema"),
+            .text = &DatabaseRow::schema,
+            .help =
+                tr("The schema with the tables, on PostgreSQL. Leave it empty for the default.")},
+           {.title = tr("URL"),
+            .text = &DatabaseRow::url,
+            .help = tr(
+                "The complete JDBC URL of this database. Leave it empty to use the connection.")},
            {tr("State"), [](const DatabaseRow &row) { return row.state.words; },
             [](const DatabaseRow &row) { return row.state.icon; }}},
           parent),
@@ -115,11 +132,16 @@ bool DatabaseModel::setData(const QModelIndex &index, const QVariant &value, int
     if (role != Qt::EditRole || !(flags(index) & Qt::ItemIsEditable))
         return false;
     const DatabaseRow row = rows()[index.row()];
-    const QString text = value.toString().trimmed();
+    const QString text = withoutUnfinishedPassword(value.toString().trimmed());
     if (!index.data(CellDelegate::ChoicesRole).toStringList().isEmpty()) {
         moveToStorageLocation(row, value.toInt());
     } else if (index.column() == PasswordColumn) {
         setPassword(row, value.toString());
+    } else if (index.column() == SchemaColumn || index.column() == UrlColumn) {
+        m_session.update(tr("change of a database"), [&](ClusterPlan &plan) {
+            Database &database = plan.databases.*databaseOfRow(row);
+            (index.column() == UrlColumn ? database.url : database.schema) = text;
+        });
     } else if (index.column() == NameColumn || row.isSchema) {
         renameDatabase(*sharedDatabaseForKey(row.databaseJsonKey), text);
     } else {
@@ -138,11 +160,25 @@ QModelIndex DatabaseModel::cellForKey(const QString &settingPath) const
     if (!settingPath.startsWith("databases/"_L1) || row == rows().end())
         return {};
     const QString value = settingPath.section(u'/', 2);
-    const Column column = value == "password"_L1                ? PasswordColumn
-                          : value == "connection"_L1            ? ConnectionColumn
-                          : value == "user"_L1 || row->isSchema ? UserColumn
-                                                                : NameColumn;
-    return index(static_cast<int>(row - rows().begin()), column);
+    static const QHash<QString, Column> columnByKey{{u"password"_s, PasswordColumn},
+                                                    {u"connection"_s, ConnectionColumn},
+                                                    {u"user"_s, UserColumn},
+                                                    {u"schema"_s, SchemaColumn},
+                                                    {u"url"_s, UrlColumn}};
+    return index(static_cast<int>(row - rows().begin()),
+                 columnByKey.value(value, row->isSchema ? UserColumn : NameColumn));
+}
+
+const Database *DatabaseModel::databaseAt(const QModelIndex &cell) const
+{
+    return cell.isValid() ? &(m_session.plan().databases.*databaseOfRow(rows()[cell.row()]))
+                          : nullptr;
+}
+
+bool DatabaseModel::hasDatabaseName(const QModelIndex &cell) const
+{
+    return cell.column() == NameColumn && flags(cell).testFlag(Qt::ItemIsEditable) &&
+           !rows()[cell.row()].canChooseStorageLocation;
 }
 
 bool DatabaseModel::shouldShowColumn(Column column) const
@@ -156,6 +192,14 @@ bool DatabaseModel::shouldShowColumn(Column column) const
     case PasswordColumn:
         return std::ranges::any_of(rows(), &DatabaseRow::isSchema) ||
                hasPerDatabaseUsers(m_session.plan());
+    case SchemaColumn:
+        return !std::ranges::all_of(rows(), &QString::isEmpty, &DatabaseRow::schema) ||
+               std::ranges::any_of(m_session.plan().connections,
+                                   [](const DatabaseConnection &connection) {
+                                       return connection.type->name == "postgresql"_L1;
+                                   });
+    case UrlColumn:
+        return !std::ranges::all_of(rows(), &QString::isEmpty, &DatabaseRow::url);
     default:
         return true;
     }
@@ -178,6 +222,12 @@ void DatabaseModel::reload()
             rows.append(rowForSharedDatabase(sharedDatabase));
     }
     rows.append(rowForLocalRegistries());
+    for (DatabaseRow &row : rows) {
+        const Database &database = plan.databases.*databaseOfRow(row);
+        row.schema = database.schema;
+        row.url = withoutUrlPassword(database.url);
+        row.isOnServer = !database.isEmbedded;
+    }
     setRows(rows);
 }
 

@@ -6,6 +6,7 @@
 namespace das {
 
 class PlanSession;
+struct Database;
 struct SharedDatabase;
 
 /// One row of the table on the Databases page. Each shared database has a row. One more row covers
@@ -25,6 +26,9 @@ struct DatabaseRow {
     /// If true, the Name column lets the user choose where the database is stored: on one of the
     /// servers or in an embedded H2 file. If false, it holds the database name.
     bool canChooseStorageLocation = false;
+    QString schema = {};
+    QString url = {};
+    bool isOnServer = false;
     StateText state = {};
 
     bool operator==(const DatabaseRow &) const = default;
@@ -41,6 +45,8 @@ public:
         NameColumn,
         UserColumn,
         PasswordColumn,
+        SchemaColumn,
+        UrlColumn,
         StateColumn
     };
 
@@ -58,6 +64,10 @@ public:
     /// Returns the table cell that edits a setting, such as "databases/users/name". Returns an
     /// invalid index if the table has no cell for the setting.
     QModelIndex cellForKey(const QString &settingPath) const;
+    /// Returns the database of the plan in the row of `cell`, or nullptr for an invalid index.
+    const Database *databaseAt(const QModelIndex &cell) const;
+    /// Returns true if `cell` takes the name of a database as text.
+    bool hasDatabaseName(const QModelIndex &cell) const;
     /// Returns whether the table needs `column`. For example, the connection column is hidden if
     /// the plan has only one database server.
     bool shouldShowColumn(Column column) const;

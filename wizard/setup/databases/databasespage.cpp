@@ -1,5 +1,6 @@
 #include "setup/databases/databasespage.h"
 
+#include "base/plan/senturls.h"
 #include "base/profile/mysqlstores.h"
 #include "base/support/text.h"
 #include "frame/connections/connectionpanel.h"
@@ -17,6 +18,7 @@
 #include "frame/widgets/stateicon.h"
 #include "setup/databases/databasecreation.h"
 #include "setup/databases/databaseedits.h"
+#include "setup/databases/databaseinput.h"
 #include "setup/databases/databasemodel.h"
 #include "setup/databases/serverrows.h"
 #include "setup/databases/sqlview.h"
@@ -84,6 +86,7 @@ QString connectionTabIcon(const QList<ConnectionTest> &tests, const QList<Issue>
 DatabasesPage::DatabasesPage(PlanSession &session)
     : PlanPage(session, u"databases"_s, tr("The server that all nodes share.")),
       m_connectionTabs(new QTabBar),
+      m_inputBar(new InputBar(session)),
       m_model(new DatabaseModel(session, this)),
       m_databaseCreation(new DatabaseCreation(session, this))
 {
@@ -93,7 +96,11 @@ DatabasesPage::DatabasesPage(PlanSession &session)
     m_connectionTabs->setDrawBase(false);
     m_connectionTabs->setExpanding(false);
     body()->addWidget(m_connectionTabs);
+    body()->addWidget(m_inputBar);
     m_form = addForm();
+    const InputHandler handler = [this](const SentInput &input) { return takeInput(input); };
+    m_form->setUrlHandler(handler);
+    new InputFilter(*this, handler);
     m_connectionFormRows = new ServerRows(*this, *m_form);
     connect(m_connectionTabs, &QTabBar::currentChanged, this, &DatabasesPage::reload);
     addMoreOptions();
@@ -159,7 +166,8 @@ bool DatabasesPage::focusField(const QString &settingPath)
 QString DatabasesPage::helpText() const
 {
     return tr(
-        "Most clusters need only one database server. Enter its host, user and password. The "
+        "Most clusters need only one database server. Enter its host, user and password, or paste "
+        "its JDBC URL into any field. The "
         "connection is tested when you leave a field, and the test changes nothing. A changed "
         "address gets the password only when you click \"Sign in\".\n\n"
         "\"Create\" adds the missing databases and their tables, and changes nothing else.\n\n"
@@ -174,11 +182,59 @@ void DatabasesPage::load(const ClusterPlan &plan)
     const ProductProfile *profile = session().profile();
     m_useInnoDbRow->setVisible((profile != nullptr && hasMyIsamStoreByDefault(*profile, plan)) ||
                                (plan.eventStore.innoDb && !hasRecordStoreOnMySql(plan)));
+    if (plan.registry.mount)
+        m_registryMountRow->show();
     m_form->load(plan);
     m_connectionFormRows->load(plan);
     loadDatabaseTable(plan);
     if (m_sqlView->isVisible())
         m_sqlView->load();
+}
+
+bool DatabasesPage::takeInput(const SentInput &input)
+{
+    if (!input.paths.isEmpty())
+        return false;
+    JdbcUrlTarget target{.connectionName = currentConnectionName(),
+                         .field = m_connectionFormRows->kindOfField(input.target)};
+    if (m_table->isAncestorOf(input.target)) {
+        const QPersistentModelIndex cell = m_table->currentIndex();
+        if (cell.column() == DatabaseModel::UrlColumn)
+            return false;
+        if (!findJdbcUrls(input.text).isEmpty())
+            m_table->setFocus(Qt::OtherFocusReason); // This closes the editor of the cell.
+        if (const Database *database = m_model->databaseAt(cell))
+            target.connectionName = plan().connectionForDatabase(*database).name;
+        if (m_model->hasDatabaseName(cell))
+            target.setDatabaseName = [this, cell](const QString &name) {
+                m_model->setData(cell, name, Qt::EditRole);
+            };
+    }
+    return takeJdbcUrl(session(), *m_inputBar, input, target);
+}
+
+/// Only a plan that has this rare setting gets its field.
+void DatabasesPage::addRegistryMountRow()
+{
+    m_registryMountRow = m_form->addAdvancedRow();
+    m_registryMountRow->hide();
+    m_registryMountRow->addComboBox(
+        {.fieldKey = u"registry/mount"_s,
+         .objectName = u"registryMountBox"_s,
+         .choices =
+             [](const ClusterPlan &) {
+                 return QStringList{tr("Hide the local registries"),
+                                    tr("Delete the local registries")};
+             },
+         .read =
+             [](const ClusterPlan &plan) {
+                 return plan.registry.mount == RegistryMountMode::DiscardExisting ? 1 : 0;
+             },
+         .write =
+             [](ClusterPlan &plan, int index) {
+                 plan.registry.mount = index == 1 ? RegistryMountMode::DiscardExisting
+                                                  : RegistryMountMode::HideExisting;
+             }});
 }
 
 void DatabasesPage::addMoreOptions()
@@ -195,6 +251,7 @@ void DatabasesPage::addMoreOptions()
     m_form->addAdvancedRow()->addWidgetBelow(m_separateUsersCheckBox);
     m_useInnoDbRow = m_form->addAdvancedRow();
     m_useInnoDbRow->addSetting(u"eventStore/innoDb"_s, u"innoDbCheck"_s);
+    addRegistryMountRow();
 
     FormRow *row = m_form->addAdvancedRow();
     QPushButton *addButton = row->addButton(tr("&Add connection"), u"addConnectionButton"_s);
@@ -329,8 +386,9 @@ void DatabasesPage::loadConnectionTabs(const ClusterPlan &plan)
 void DatabasesPage::loadDatabaseTable(const ClusterPlan &plan)
 {
     m_model->reload();
-    for (const auto column : {DatabaseModel::ConnectionColumn, DatabaseModel::NameColumn,
-                              DatabaseModel::UserColumn, DatabaseModel::PasswordColumn}) {
+    for (const auto column :
+         {DatabaseModel::ConnectionColumn, DatabaseModel::NameColumn, DatabaseModel::UserColumn,
+          DatabaseModel::PasswordColumn, DatabaseModel::SchemaColumn, DatabaseModel::UrlColumn}) {
         if (!session().isTypingInCell()) // The edited column must not vanish.
             m_table->setColumnHidden(column, !m_model->shouldShowColumn(column));
     }

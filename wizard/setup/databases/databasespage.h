@@ -18,6 +18,7 @@ class DatabaseModel;
 class ElidedLabel;
 class Form;
 class FormRow;
+class InputBar;
 class PlanTable;
 class Popover;
 class SecondaryLabel;
@@ -25,6 +26,7 @@ class ServerRows;
 class SqlView;
 class StateIcon;
 struct ConnectionTest;
+struct SentInput;
 
 /// Edits the connections to database servers, one tab each, and assigns the databases to them.
 class DatabasesPage : public PlanPage {
@@ -41,7 +43,9 @@ protected:
     void load(const ClusterPlan &plan) override;
 
 private:
+    bool takeInput(const SentInput &input);
     void addMoreOptions();
+    void addRegistryMountRow();
     void addConnectionTestPanel();
     void addDatabaseTableHeader();
     void addDatabaseTable();
@@ -62,6 +66,7 @@ private:
 
     QPushButton *m_removeConnectionButton = nullptr;
     QTabBar *m_connectionTabs;
+    InputBar *m_inputBar;
     Form *m_form;
     ServerRows *m_connectionFormRows;
     DatabaseModel *m_model;
@@ -70,6 +75,7 @@ private:
     QLabel *m_databaseTableHeading = nullptr;
     QPushButton *m_showTableButton = nullptr;
     FormRow *m_useInnoDbRow = nullptr;
+    FormRow *m_registryMountRow = nullptr;
     ElidedLabel *m_databaseTableHint = nullptr;
     SecondaryLabel *m_localRegistryHint = nullptr;
     QCheckBox *m_separateUsersCheckBox = nullptr;

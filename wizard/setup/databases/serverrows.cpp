@@ -2,6 +2,9 @@
 
 #include "base/pack/drivers.h"
 #include "base/pack/jars.h"
+#include "base/plan/planvalues.h"
+#include "base/plan/pooloptions.h"
+#include "base/plan/senturls.h"
 #include "frame/session/plansession.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/elidedlabel.h"
@@ -55,6 +58,10 @@ ServerRows::ServerRows(PlanPage &page, Form &form)
     form.addAdvancedSection(tr("Driver, URL, separate users, another server"));
     addDriverRow();
     addUrlPreviewRow();
+    form.addAdvancedRow()->addLineEdit({.fieldKey = connectionPlanKey("driverClass"_L1),
+                                        .objectName = u"driverClassEdit"_s,
+                                        .width = kNoWidthLimit});
+    addPoolRow();
 }
 
 void ServerRows::setConnection(const QString &name)
@@ -94,6 +101,14 @@ void ServerRows::load(const ClusterPlan &plan)
     m_urlPreview->setText(jdbcUrl(connectionWithPlaceholders, tr("<database>")));
 }
 
+JdbcUrlTarget::Field ServerRows::kindOfField(const QWidget *field) const
+{
+    using enum JdbcUrlTarget::Field;
+    if (field == m_hostRow->fieldForKey(connectionPlanKey("host"_L1)))
+        return Host;
+    return field == m_urlRow->fieldForKey(connectionPlanKey("url"_L1)) ? Url : Other;
+}
+
 void ServerRows::addTypeRow()
 {
     m_form.addRow()->addComboBox(
@@ -117,7 +132,6 @@ void ServerRows::addDriverRow()
     m_driverLabel = new ElidedLabel(2, ElidedLabel::TextColour::Secondary);
     m_driverLabel->setObjectName(u"databaseDriverLabel"_s);
     row->addField({}, m_driverLabel, connectionPlanKey("driverJar"_L1));
-    row->bindSettingIssuesToField(connectionPlanKey("driverClass"_L1), m_driverLabel);
     QPushButton *chooseDriverButton =
         row->addButtonAtEnd(tr("Choose &driver..."), u"mysqlDriverJarButton"_s);
     chooseDriverButton->setToolTip(
@@ -126,12 +140,37 @@ void ServerRows::addDriverRow()
     connect(chooseDriverButton, &QPushButton::clicked, this, &ServerRows::chooseDriverJar);
 }
 
+void ServerRows::addPoolRow()
+{
+    FormRow *row = m_form.addAdvancedRow();
+    QLineEdit *edit =
+        row->addLineEdit({.fieldKey = connectionPlanKey("pool"_L1),
+                          .objectName = u"poolEdit"_s,
+                          .width = kNoWidthLimit,
+                          .placeholder = tr("optional: %1").arg("maxActive=80, maxAge=600000"_L1),
+                          .read =
+                              [this](const ClusterPlan &plan) {
+                                  return valueToText(connectionNamed(plan, m_connectionName).pool);
+                              },
+                          .write =
+                              [this](ClusterPlan &plan, const QString &text) {
+                                  const Result<QVariantMap> pool = poolOptionsFromText(text);
+                                  m_poolProblem = pool ? QString() : pool.error().message;
+                                  if (pool)
+                                      connectionNamed(plan, m_connectionName).pool = *pool;
+                              }});
+    row->explanation()->setTextFormat(Qt::PlainText);
+    connect(edit, &QLineEdit::editingFinished, row,
+            [this, row] { row->setExplanation(m_poolProblem); });
+}
+
 void ServerRows::addHostRow()
 {
     m_hostRow = m_form.addRow();
     m_hostRow->addLineEdit({.fieldKey = connectionPlanKey("host"_L1),
                             .objectName = u"mysqlHostEdit"_s,
                             .width = kNoWidthLimit,
+                            .placeholder = tr("A host, or a JDBC URL"),
                             .write = [this](ClusterPlan &plan, const QString &text) {
                                 connectionNamed(plan, m_connectionName).host =
                                     withRangesExpanded(text);
@@ -221,7 +260,7 @@ void ServerRows::addUrlPreviewRow()
     m_urlPreviewRow->addField(tr("URL"), m_urlPreview, connectionPlanKey("urlOptions"_L1));
     QPushButton *editUrlButton =
         m_urlPreviewRow->addButtonAtEnd(tr("Edit UR&L"), u"editUrlButton"_s);
-    editUrlButton->setToolTip(tr("Add URL parameters, or paste a JDBC URL"));
+    editUrlButton->setToolTip(tr("Add URL parameters"));
     m_urlPreview->setFocusProxy(editUrlButton);
     connect(editUrlButton, &QPushButton::clicked, this, &ServerRows::editUrl);
 }

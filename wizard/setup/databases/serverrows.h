@@ -1,6 +1,7 @@
 #pragma once
 
 #include "base/plan/clusterplan.h"
+#include "setup/databases/databaseinput.h"
 
 #include <QObject>
 #include <QSet>
@@ -28,10 +29,12 @@ public:
     /// Shows the rows that apply to the connection in `plan`, and updates the driver text and the
     /// URL preview. Call this function after Form::load(), which fills in the fields.
     void load(const ClusterPlan &plan);
+    JdbcUrlTarget::Field kindOfField(const QWidget *field) const;
 
 private:
     void addTypeRow();
     void addDriverRow();
+    void addPoolRow();
     void addHostRow();
     void addUrlRow();
     void addCredentialRows();
@@ -57,6 +60,7 @@ private:
     /// servers such as Oracle, where the user names are entered in the table of databases.
     FormRow *m_passwordOnlyRow = nullptr;
     FormRow *m_urlPreviewRow = nullptr;
+    QString m_poolProblem; ///< Says why the typed pool settings are not in the plan.
     ElidedLabel *m_urlPreview = nullptr;
     QList<PasswordField *> m_passwordFields;
     RememberPasswordCheckBox *m_rememberPasswordCheckBox = nullptr;

@@ -60,7 +60,7 @@ QStringList hostsOfFailedTests(const ConnectionTests &tests)
     for (const ProbeReport &report : tests.reports()) {
         if (report.status == State::Error && report.service != ServiceId::Hosts)
             hosts.append(report.target.contains("://"_L1) ? QUrl(report.target).host()
-                                                          : report.target.section(u':', 0, -2));
+                                                          : readHost(report.target).name);
     }
     hosts.removeAll(QString());
     return hosts;

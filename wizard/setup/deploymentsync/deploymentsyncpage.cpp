@@ -1,10 +1,12 @@
 #include "setup/deploymentsync/deploymentsyncpage.h"
 
+#include "base/plan/senturls.h"
 #include "base/support/text.h"
 #include "frame/connections/connectionpanel.h"
 #include "frame/look/grid.h"
 #include "frame/widgets/choicecard.h"
 #include "frame/widgets/form.h"
+#include "frame/widgets/inputbar.h"
 #include "frame/widgets/passwordfield.h"
 #include "frame/widgets/pathlist.h"
 #include "frame/widgets/rememberpasswordcheckbox.h"
@@ -41,15 +43,22 @@ QStringList nodeIdsForSvnCommitterChoice(const ClusterPlan &plan)
 DeploymentSyncPage::DeploymentSyncPage(PlanSession &session)
     : PlanPage(session, u"deployment-synchronizer"_s,
                tr("Keeps deployed artifacts in sync on all nodes, through a "
-                  "Subversion (SVN) repository."))
+                  "Subversion (SVN) repository.")),
+      m_inputBar(new InputBar(session))
 {
     addSyncKindCards();
+    body()->addWidget(m_inputBar);
     m_form = addForm();
+    const InputHandler handler = [this](const SentInput &input) { return takeInput(input); };
+    m_form->setUrlHandler(handler);
+    new InputFilter(*this, handler);
     addRepositoryRows();
     addSvnCommitNodeRow();
     m_svnWidgets.append(m_form->addAdvancedSection(tr("Tenant folders, client libraries")));
     m_form->addAdvancedRow()->addSetting(u"deploymentSync/appendTenantId"_s,
                                          u"appendTenantIdCheck"_s);
+    m_plainHttpRow = m_form->addAdvancedRow();
+    m_plainHttpRow->addSetting(u"deploymentSync/allowPlainHttp"_s, u"plainHttpCheck"_s);
     addJarRow();
     m_connectionTestPanel = addConnectionPanel(ServiceId::Subversion);
     auto *missingJars = new MissingJars(*this, session, MissingJars::Kind::SvnLibraries);
@@ -95,10 +104,35 @@ void DeploymentSyncPage::load(const ClusterPlan &plan)
     (isSvn ? m_svnCard : m_noSyncCard)->setChosen(true);
     for (QWidget *widget : std::as_const(m_svnWidgets))
         widget->setVisible(isSvn);
+    m_plainHttpRow->setVisible(usesPlainHttp(plan.deploymentSync));
     m_connectionTestPanel->setServiceUsed(isSvn);
     m_connectionTestPanel->setIssueSettings(isSvn ? QStringList{kSyncKindKey, kClientJarsKey}
                                                   : QStringList());
     m_form->load(plan);
+}
+
+bool DeploymentSyncPage::takeInput(const SentInput &input)
+{
+    const QList<UrlWithCredentials> urls = findRepositoryUrls(input.text);
+    if (urls.isEmpty() && (input.isForTextField() || !input.paths.isEmpty()))
+        return false;
+    const Result<UrlWithCredentials> url = onlyUrl(urls);
+    if (!url) {
+        m_inputBar->showFailure(url.error());
+        return !input.isTyped;
+    }
+    if (input.target == m_urlEdit && url->url == input.text)
+        return false; // There is nothing to take apart.
+    m_inputBar->take(input, [&] {
+        setSyncKind(DeploymentSyncKind::Svn);
+        session().update({}, [&url](ClusterPlan &plan) {
+            plan.deploymentSync.url = url->url;
+            if (!url->user.isEmpty())
+                plan.deploymentSync.user = url->user;
+        });
+        return takenFromUrl({tr("repository")}, *url, kSvnPasswordName);
+    });
+    return true;
 }
 
 void DeploymentSyncPage::addSyncKindCards()
@@ -121,7 +155,7 @@ void DeploymentSyncPage::addSyncKindCards()
 void DeploymentSyncPage::addRepositoryRows()
 {
     FormRow *row = m_form->addRow();
-    row->addLineEdit({u"deploymentSync/url"_s, u"svnUrlEdit"_s, kNoWidthLimit});
+    m_urlEdit = row->addLineEdit({u"deploymentSync/url"_s, u"svnUrlEdit"_s, kNoWidthLimit});
     m_svnWidgets.append(row);
 
     row = m_form->addRow();

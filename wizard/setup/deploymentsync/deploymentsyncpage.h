@@ -11,7 +11,10 @@ namespace das {
 class ChoiceCard;
 class ConnectionPanel;
 class Form;
+class FormRow;
+class InputBar;
 class PathList;
+struct SentInput;
 
 /// Lets the user choose whether deployed artifacts reach the other nodes through Subversion, and
 /// edits the repository settings.
@@ -29,6 +32,7 @@ protected:
     void load(const ClusterPlan &plan) override;
 
 private:
+    bool takeInput(const SentInput &input);
     void addSyncKindCards();
     void addRepositoryRows();
     void addJarRow();
@@ -36,7 +40,10 @@ private:
     void setSyncKind(DeploymentSyncKind kind);
     void addSvnClientLibrary();
 
+    InputBar *m_inputBar;
     Form *m_form = nullptr;
+    QLineEdit *m_urlEdit = nullptr;
+    FormRow *m_plainHttpRow = nullptr;
     ChoiceCard *m_svnCard = nullptr;
     ChoiceCard *m_noSyncCard = nullptr;
     QList<QWidget *> m_svnWidgets; ///< The widgets that are visible only if Subversion is chosen.

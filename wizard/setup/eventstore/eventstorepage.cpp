@@ -1,20 +1,21 @@
 #include "setup/eventstore/eventstorepage.h"
 
 #include "base/plan/databases.h"
+#include "base/plan/zookeeper.h"
 #include "frame/connections/connectionpanel.h"
 #include "frame/look/grid.h"
 #include "frame/session/connectionproblems.h"
 #include "frame/widgets/choicecard.h"
-#include "frame/widgets/fieldhelp.h"
 #include "frame/widgets/form.h"
+#include "setup/eventstore/eventstoreinput.h"
 #include "setup/eventstore/hadoophosts.h"
 #include "setup/eventstore/hostspanel.h"
 #include "setup/services/probe.h"
 
-#include <QKeyEvent>
+#include <QApplication>
+#include <QClipboard>
 #include <QLineEdit>
 #include <QRadioButton>
-#include <QSignalBlocker>
 #include <QSpinBox>
 #include <QVBoxLayout>
 
@@ -34,9 +35,11 @@ constexpr qreal kDataFolderWidthChars = 21;
 
 EventStorePage::EventStorePage(PlanSession &session)
     : PlanPage(session, u"event-store"_s, tr("Where the cluster stores events.")),
+      m_inputBar(new InputBar(session)),
       m_hostsPanel(new HostsPanel(session))
 {
     addStoreKindCards();
+    body()->addWidget(m_inputBar);
     m_form = addForm();
     addZooKeeperQuorumRow();
     m_hdfsRow = m_form->addRow();
@@ -50,6 +53,7 @@ EventStorePage::EventStorePage(PlanSession &session)
     body()->addSpacing(Grid(this).lines(1.0 / 2));
     body()->addWidget(m_hostsPanel);
     body()->addStretch(1);
+    connectInput();
     connect(m_form->advancedButton(), &QAbstractButton::toggled, this,
             &EventStorePage::updateHostsPanel);
     connect(&session.connectionTests(), &ConnectionTests::changed, this, [this] {
@@ -92,7 +96,9 @@ void EventStorePage::load(const ClusterPlan &plan)
     m_databaseCard->button()->setText(u'&' + plan.connection().type->title);
     m_zooKeeperQuorumRow->setVisible(isHBase);
     m_advancedSection->setVisible(isHBase);
-    m_nameNodesRow->setVisible(isHBase && (hasHdfs || !plan.eventStore.nameNodes.isEmpty()));
+    m_inputBar->setInvitation(isHBase ? tr("Drop or paste Hadoop's files") : QString(),
+                              tr("hbase-site.xml, core-site.xml and hdfs-site.xml, or their zip"));
+    m_optionalHdfsRow->setVisible(!hasHdfs);
     m_dataFolderRow->setVisible(hasHdfs);
     m_hdfsRow->setVisible(isHBase && hasHdfs);
     m_databaseRow->setVisible(!isHBase);
@@ -107,9 +113,10 @@ void EventStorePage::load(const ClusterPlan &plan)
     QStringList settingPaths{u"hosts"_s, u"eventStore/kind"_s};
     if (!isHBase)
         settingPaths.append({u"eventStore/hbaseMaster"_s, u"eventStore/zookeeperQuorum"_s,
-                             u"eventStore/zookeeperPort"_s, u"eventStore/znodeParent"_s});
+                             u"eventStore/zookeeperPort"_s, u"eventStore/znodeParent"_s,
+                             u"eventStore/hdfs"_s});
     if (!isHBase || !hasHdfs)
-        settingPaths.append({u"eventStore/hdfs"_s, u"eventStore/dfsDataDir"_s});
+        settingPaths.append(u"eventStore/dfsDataDir"_s);
     m_connectionTestPanel->setIssueSettings(settingPaths);
     m_form->load(plan);
 }
@@ -126,7 +133,8 @@ bool EventStorePage::needsHostNames() const
     const auto suggestsAnAddress = [&names](const ProbeReport &report) {
         const bool concernsName =
             report.check == CheckId::Names ||
-            (report.check == CheckId::Server && names.contains(report.target.section(u':', 0, 0)));
+            (report.check == CheckId::Server &&
+             names.contains(readHost(report.target).name, Qt::CaseInsensitive));
         return concernsName && isProblemReport(report);
     };
     return !session().issues().ofSettings({u"hosts"_s}).isEmpty() ||
@@ -142,13 +150,20 @@ void EventStorePage::updateHostsPanel()
                                  : !plan().hosts.isEmpty());
 }
 
-void EventStorePage::keyPressEvent(QKeyEvent *event)
+void EventStorePage::connectInput()
 {
-    // If the user pastes outside a text field, add the clipboard's host names to the hosts table.
-    if (event->matches(QKeySequence::Paste))
-        m_hostsPanel->paste();
-    else
-        PlanPage::keyPressEvent(event);
+    const EventStoreInput input(session(), *m_inputBar, *m_hostsPanel, *m_quorumEdit);
+    new InputFilter(*this, [input](const SentInput &sent) { return input.take(sent); });
+    connect(m_hostsPanel, &HostsPanel::pasteRequested, this, [this, input] {
+        input.take({.text = QApplication::clipboard()->text(), .target = this});
+    });
+    connect(m_inputBar, &InputBar::chooseRequested, this, [this, input] {
+        dialogs().openFiles(tr("Choose Hadoop's files"),
+                            tr("Site files and their archives (*.xml *.zip *.tar.gz *.tgz)"),
+                            u"hadoop"_s, [this, input](const QStringList &paths) {
+                                input.take({.paths = paths, .target = this});
+                            });
+    });
 }
 
 void EventStorePage::addStoreKindCards()
@@ -171,56 +186,57 @@ void EventStorePage::addNameNodesRow()
     const auto read = [](const ClusterPlan &plan) {
         return plan.eventStore.nameNodes.join(u", "_s);
     };
-    m_nameNodesRow = m_form->addAdvancedRow();
-    m_nameNodesRow->addLineEdit({.fieldKey = u"eventStore/nameNodes"_s,
-                                 .objectName = u"nameNodesEdit"_s,
-                                 .placeholder = tr("optional: host:port, host:port"),
-                                 .read = read,
-                                 .write = [](ClusterPlan &plan, const QString &text) {
-                                     plan.eventStore.nameNodes = splitHostNames(text);
-                                 }});
+    m_form->addAdvancedRow()->addLineEdit({.fieldKey = u"eventStore/nameNodes"_s,
+                                           .objectName = u"nameNodesEdit"_s,
+                                           .placeholder = tr("optional: host:port, host:port"),
+                                           .read = read,
+                                           .write = [](ClusterPlan &plan, const QString &text) {
+                                               plan.eventStore.nameNodes = splitHostNames(text);
+                                           }});
 }
 
 void EventStorePage::addZooKeeperQuorumRow()
 {
     m_zooKeeperQuorumRow = m_form->addRow();
-    auto *quorumEdit = new QLineEdit;
-    quorumEdit->setObjectName(u"zookeeperQuorumEdit"_s);
-    quorumEdit->setPlaceholderText(u"zk[1-3].example.com"_s);
-    quorumEdit->installEventFilter(m_hostsPanel);
-    setHelp(*quorumEdit,
-            tr("Sets hbase.zookeeper.quorum in analytics-datasources.xml. Separate the "
-               "hosts with commas."));
-    // The callback updates the field from the plan, but only if the two list different hosts.
-    // Otherwise, each keystroke would reformat the text that the user is typing.
-    m_zooKeeperQuorumRow->addField(tr("&ZooKeeper quorum"), quorumEdit,
-                                   u"eventStore/zookeeperQuorum"_s, kNoWidthLimit,
-                                   [quorumEdit](const ClusterPlan &plan) {
-                                       const QSignalBlocker blocker(quorumEdit);
-                                       const QStringList &hosts = plan.eventStore.zookeeperQuorum;
-                                       if (splitHostNames(quorumEdit->text()) != hosts)
-                                           quorumEdit->setText(hosts.join(u", "_s));
-                                   });
-    connect(quorumEdit, &QLineEdit::textChanged, this, [this](const QString &text) {
-        session().update(
-            tr("change of the ZooKeeper quorum"),
-            [&text](ClusterPlan &plan) { plan.eventStore.zookeeperQuorum = splitHostNames(text); },
-            u"eventStore/zookeeperQuorum"_s);
-    });
-    connect(quorumEdit, &QLineEdit::editingFinished, this, [this, quorumEdit] {
-        session().endUndoMerging();
-        quorumEdit->setText(plan().eventStore.zookeeperQuorum.join(u", "_s));
-    });
+    m_quorumEdit = m_zooKeeperQuorumRow->addLineEdit(
+        {.fieldKey = u"eventStore/zookeeperQuorum"_s,
+         .objectName = u"zookeeperQuorumEdit"_s,
+         .width = kNoWidthLimit,
+         .placeholder = u"zk[1-3].example.com"_s,
+         .read =
+             [](const ClusterPlan &plan) { return plan.eventStore.zookeeperQuorum.join(u", "_s); },
+         .write =
+             [](ClusterPlan &plan, const QString &text) {
+                 plan.eventStore.zookeeperQuorum = splitHostNames(text);
+             },
+         .onEditingFinished =
+             [](ClusterPlan &plan) {
+                 separateZnodeFromQuorum(plan.eventStore);
+                 separatePortFromQuorum(plan.eventStore);
+             }});
 }
 
 void EventStorePage::addAdvancedRows()
 {
-    m_advancedSection = m_form->addAdvancedSection(tr("ZooKeeper port, HBase master, host names"));
-    m_form->addAdvancedRow()->addSetting(u"eventStore/zookeeperPort"_s, u"zookeeperPortEdit"_s);
+    m_advancedSection =
+        m_form->addAdvancedSection(tr("ZooKeeper port and path, HBase master, host names"));
+    FormRow *row = m_form->addAdvancedRow();
+    row->addSetting(u"eventStore/zookeeperPort"_s, u"zookeeperPortEdit"_s);
+    row->addLineEdit({.fieldKey = u"eventStore/znodeParent"_s,
+                      .objectName = u"znodeEdit"_s,
+                      .placeholder = kDefaultZnodeParent,
+                      .write = [](ClusterPlan &plan, const QString &text) {
+                          plan.eventStore.znodeParent = text.isEmpty() ? kDefaultZnodeParent : text;
+                      }});
     m_form->addAdvancedRow()->addLineEdit({.fieldKey = u"eventStore/hbaseMaster"_s,
                                            .objectName = u"hbaseMasterEdit"_s,
                                            .width = kHostFieldWidthChars,
                                            .placeholder = u"hbase1.example.com:16000"_s});
+    m_optionalHdfsRow = m_form->addAdvancedRow();
+    m_optionalHdfsRow->addLineEdit({.fieldKey = u"eventStore/hdfs"_s,
+                                    .objectName = u"optionalHdfsEdit"_s,
+                                    .width = kNoWidthLimit,
+                                    .placeholder = tr("optional: %1").arg("hdfs://host:port"_L1)});
     addNameNodesRow();
     m_dataFolderRow = m_form->addAdvancedRow();
     m_dataFolderRow->addLineEdit(

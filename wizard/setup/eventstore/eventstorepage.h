@@ -12,6 +12,7 @@ class ConnectionPanel;
 class Form;
 class FormRow;
 class HostsPanel;
+class InputBar;
 
 /// Lets the user store events in HBase or in a database, and edits the Hadoop hosts for HBase.
 class EventStorePage : public PlanPage {
@@ -26,9 +27,9 @@ public:
 
 protected:
     void load(const ClusterPlan &plan) override;
-    void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    void connectInput();
     void addStoreKindCards();
     void addZooKeeperQuorumRow();
     void addNameNodesRow();
@@ -42,12 +43,14 @@ private:
     ChoiceCard *m_hbaseCard = nullptr;
     ChoiceCard *m_databaseCard = nullptr;
     FormRow *m_zooKeeperQuorumRow = nullptr;
+    QLineEdit *m_quorumEdit = nullptr;
     FormRow *m_hdfsRow = nullptr;
     FormRow *m_databaseRow = nullptr;
     FormRow *m_retentionDaysRow = nullptr;
     QWidget *m_advancedSection = nullptr;
-    FormRow *m_nameNodesRow = nullptr;
+    FormRow *m_optionalHdfsRow = nullptr; ///< The NameNode of a product that does not use HDFS.
     FormRow *m_dataFolderRow = nullptr;
+    InputBar *m_inputBar;
     HostsPanel *m_hostsPanel;
     ConnectionPanel *m_connectionTestPanel = nullptr;
     /// True once a name has needed the table. It then stays, because the user may be editing it.

@@ -1,6 +1,8 @@
 #include "setup/eventstore/hadoophosts.h"
 
 #include "base/plan/hdfs.h"
+#include "base/plan/hostnames.h"
+#include "base/plan/zookeeper.h"
 #include "base/profile/productprofile.h"
 #include "base/support/text.h"
 #include "setup/nodes/rangeexpansion.h"
@@ -19,7 +21,7 @@ void addServiceToHost(QList<HadoopHost> &hosts, const QString &name, const QStri
 {
     if (name.isEmpty())
         return;
-    const auto existingHost = std::ranges::find(hosts, name, &HadoopHost::name);
+    const auto existingHost = std::ranges::find(hosts, HostName(name), &HadoopHost::name);
     if (existingHost == hosts.end())
         hosts.append({name, {serviceName}});
     else if (!existingHost->serviceNames.contains(serviceName))
@@ -39,10 +41,9 @@ QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool includeNameNode)
     QList<HadoopHost> hosts;
     if (store.kind != EventStoreKind::HBase)
         return hosts;
-    for (const QString &name : store.zookeeperQuorum)
-        addServiceToHost(hosts, name.trimmed(), Text::tr("ZooKeeper"));
-    addServiceToHost(hosts, hostFromEndpoint(store.hbaseMaster.trimmed()),
-                     Text::tr("HBase master"));
+    for (const HostAndPort &server : zooKeeperServers(store))
+        addServiceToHost(hosts, server.name, Text::tr("ZooKeeper"));
+    addServiceToHost(hosts, readHost(store.hbaseMaster).name, Text::tr("HBase master"));
     for (const QUrl &url : includeNameNode ? nameNodeUrls(store) : QList<QUrl>())
         addServiceToHost(hosts, url.host(), Text::tr("NameNode"));
     return hosts;
@@ -52,49 +53,15 @@ QStringList namesMissingFromHostsTable(const ClusterPlan &plan, bool includeName
 {
     QStringList missing;
     for (const HadoopHost &host : hadoopHosts(plan, includeNameNode)) {
-        const bool isInHostsTable = std::ranges::contains(plan.hosts, host.name, &HostEntry::name);
-        if (!isInHostsTable && !isIpv4(host.name) && isHostName(host.name))
+        if (indexOfHost(plan.hosts, host.name) < 0 && !isIpv4(host.name) && isHostName(host.name))
             missing.append(host.name);
     }
     return missing;
 }
 
-QList<HostEntry> parseHostEntries(const QString &text)
-{
-    QList<HostEntry> hosts;
-    for (const QString &line : text.split(u'\n')) {
-        const QStringList words = splitHostNames(line.section(u'#', 0, 0));
-        const bool startsWithIpAddress = isIpv4(words.value(0));
-        QString address;
-        QStringList names;
-        const auto addEntriesForCurrentAddress = [&] {
-            for (const QString &name : std::as_const(names)) {
-                if (!address.isEmpty() && !isLoopback(address))
-                    hosts.append({name, address});
-            }
-            names.clear();
-        };
-        for (const QString &word : words) {
-            if (!isIpv4(word)) {
-                names.append(word);
-                continue;
-            }
-            if (startsWithIpAddress)
-                addEntriesForCurrentAddress();
-            address = word;
-            if (!startsWithIpAddress)
-                addEntriesForCurrentAddress();
-        }
-        // Add the host names that follow the last IP address on the line, such as "a" and "b" in
-        // "192.0.2.1 a b".
-        addEntriesForCurrentAddress();
-    }
-    return hosts;
-}
-
 QStringList splitHostNames(const QString &text)
 {
-    static const QRegularExpression separators(u"[\\s,;]+"_s);
+    static const QRegularExpression separators(uR"([\s\p{Zs},;]+)"_s);
     const QStringList words = text.split(separators, Qt::SkipEmptyParts);
     return text.contains(u'[') ? expandRangePatterns(words.join(u',')).value_or(words) : words;
 }

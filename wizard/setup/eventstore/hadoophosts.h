@@ -29,12 +29,6 @@ QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool includeNameNode);
 /// yet. IP addresses and invalid names are skipped.
 QStringList namesMissingFromHostsTable(const ClusterPlan &plan, bool includeNameNode);
 
-/// Parses the lines of a hosts file, or spreadsheet rows with names and addresses in either order.
-///
-/// A line may contain several names and several IPv4 addresses. Comments, loopback addresses and
-/// lines that lack a name or an address are skipped.
-QList<HostEntry> parseHostEntries(const QString &text);
-
 /// Splits `text` into names at white space, commas and semicolons. A valid range such as
 /// "zk[1-3]" yields all of its names.
 QStringList splitHostNames(const QString &text);

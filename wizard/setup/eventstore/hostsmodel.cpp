@@ -1,5 +1,6 @@
 #include "setup/eventstore/hostsmodel.h"
 
+#include "base/plan/hostnames.h"
 #include "frame/session/plansession.h"
 
 #include <algorithm>
@@ -30,10 +31,15 @@ bool HostsModel::setData(const QModelIndex &index, const QVariant &value, int ro
 {
     if (!index.isValid() || role != Qt::EditRole || index.column() == ServicesColumn)
         return false;
+    const QString text = value.toString().trimmed();
+    setCells(index, text.contains(u'[') ? splitHostNames(text) : QStringList{text});
+    return true;
+}
+
+void HostsModel::setCells(const QModelIndex &index, const QStringList &values)
+{
     const auto editedHostField =
         index.column() == NameColumn ? &HostEntry::name : &HostEntry::address;
-    const QString text = value.toString().trimmed();
-    const QStringList values = text.contains(u'[') ? splitHostNames(text) : QStringList{text};
     m_session.update(tr("change of a host"), [&](ClusterPlan &plan) {
         const qsizetype listedHostCount = plan.hosts.size();
         for (int row = index.row(); const QString &cellText : values) {
@@ -47,7 +53,6 @@ bool HostsModel::setData(const QModelIndex &index, const QVariant &value, int ro
                 plan.hosts.append(edited);
         }
     });
-    return true;
 }
 
 int HostsModel::addEmptyHost()
@@ -61,11 +66,10 @@ void HostsModel::addOrUpdateHosts(const QList<HostEntry> &hosts)
 {
     m_session.update(tr("pasted hosts"), [&hosts](ClusterPlan &plan) {
         for (const HostEntry &host : hosts) {
-            const auto existingHost = std::ranges::find(plan.hosts, host.name, &HostEntry::name);
-            if (existingHost == plan.hosts.end())
+            if (const qsizetype i = indexOfHost(plan.hosts, host.name); i < 0)
                 plan.hosts.append(host);
             else
-                existingHost->address = host.address;
+                plan.hosts[i].address = host.address;
         }
     });
 }
@@ -99,14 +103,14 @@ void HostsModel::reload()
     m_hostIndexByRow.resize(entries.size());
     std::iota(m_hostIndexByRow.begin(), m_hostIndexByRow.end(), 0);
     std::ranges::stable_sort(m_hostIndexByRow, {}, [&](qsizetype i) {
-        return std::ranges::find(hadoopServiceHosts, entries[i].name, &HadoopHost::name) -
+        return std::ranges::find(hadoopServiceHosts, HostName(entries[i].name), &HadoopHost::name) -
                hadoopServiceHosts.begin();
     });
     for (const qsizetype i : std::as_const(m_hostIndexByRow)) {
         const HostEntry &entry = entries[i];
         QStringList serviceNames;
         for (const HadoopHost &host : hadoopServiceHosts) {
-            if (host.name == entry.name || host.name == entry.address)
+            if (HostName(host.name) == entry.name || host.name == entry.address)
                 serviceNames += host.serviceNames;
         }
         serviceNames.removeDuplicates();

@@ -21,6 +21,8 @@ public:
     /// adds the rows that it needs.
     bool setData(const QModelIndex &index, const QVariant &value, int role) override;
 
+    /// Writes `values` down the column, from `index` on, and adds the rows that it needs.
+    void setCells(const QModelIndex &index, const QStringList &values);
     /// Adds a host without a name, and returns its row.
     int addEmptyHost();
     /// Adds `hosts` to the plan. A host that is already listed gets the new address.

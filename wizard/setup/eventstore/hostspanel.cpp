@@ -5,14 +5,10 @@
 #include "frame/widgets/elidedlabel.h"
 #include "frame/widgets/plancelldelegate.h"
 #include "frame/widgets/plantable.h"
-#include "setup/eventstore/hadoophosts.h"
 #include "setup/eventstore/hostsmodel.h"
 
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QItemSelectionModel>
-#include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
 #include <QSet>
@@ -50,7 +46,7 @@ HostsPanel::HostsPanel(PlanSession &session)
 bool HostsPanel::focusHost(const QString &name)
 {
     for (int row = 0; row < m_model->rowCount(); ++row) {
-        if (m_model->rows()[row].name != name)
+        if (HostName(name) != m_model->rows()[row].name)
             continue;
         m_table->setCurrentIndex(m_model->index(row, HostsModel::AddressColumn));
         m_table->setFocus(Qt::OtherFocusReason);
@@ -75,7 +71,7 @@ QWidget *HostsPanel::createHeadingRow()
         tr("Paste lines of a hosts file, or names and addresses from a spreadsheet"));
     m_removeButton = newLinkButton(tr("&Remove"), u"removeHostButton"_s);
     connect(addHostButton, &QPushButton::clicked, this, &HostsPanel::addHost);
-    connect(pasteButton, &QPushButton::clicked, this, &HostsPanel::paste);
+    connect(pasteButton, &QPushButton::clicked, this, &HostsPanel::pasteRequested);
     connect(m_removeButton, &QPushButton::clicked, this, &HostsPanel::removeSelectedHosts);
     for (QPushButton *button : {addHostButton, pasteButton, m_removeButton})
         layout->addWidget(button);
@@ -88,25 +84,6 @@ void HostsPanel::addHost()
     const QModelIndex name = m_model->index(row, HostsModel::NameColumn);
     m_table->setCurrentIndex(name);
     m_table->edit(name);
-}
-
-void HostsPanel::paste()
-{
-    const QList<HostEntry> hosts = parseHostEntries(QGuiApplication::clipboard()->text());
-    if (hosts.isEmpty())
-        return;
-    m_model->addOrUpdateHosts(hosts);
-    focusHost(hosts.first().name);
-}
-
-bool HostsPanel::eventFilter(QObject * /*watched*/, QEvent *event)
-{
-    const bool isPaste = event->type() == QEvent::KeyPress &&
-                         static_cast<QKeyEvent *>(event)->matches(QKeySequence::Paste);
-    if (!isPaste || parseHostEntries(QGuiApplication::clipboard()->text()).isEmpty())
-        return false;
-    paste();
-    return true;
 }
 
 void HostsPanel::removeSelectedHosts()

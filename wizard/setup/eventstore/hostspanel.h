@@ -19,11 +19,11 @@ public:
 
     /// Focuses the address cell of the host `name`. Returns false if the table has no such host.
     bool focusHost(const QString &name);
-    /// Adds the hosts from the clipboard, which may contain lines of a hosts file or a spreadsheet.
-    void paste();
-    /// Intercepts Paste in the watched text field. If the clipboard contains lines in the format of
-    /// /etc/hosts, they are added to the hosts table instead of to the field.
-    bool eventFilter(QObject *watched, QEvent *event) override;
+    HostsModel &model() const { return *m_model; }
+    PlanTable &table() const { return *m_table; }
+
+signals:
+    void pasteRequested();
 
 private:
     QWidget *createHeadingRow();

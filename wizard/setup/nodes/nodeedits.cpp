@@ -163,22 +163,9 @@ void moveRowsOneStep(ClusterPlan &plan, const QList<int> &rows, int direction)
 
 QStringList expandCellRange(NodeColumn column, const QString &text)
 {
-    if (column != NodeColumn::Address && !isNameOrPathColumn(column))
-        return {};
-    QStringList lines = text.split(u'\n');
-    while (!lines.isEmpty() && lines.last().trimmed().isEmpty())
-        lines.removeLast();
-    QStringList values;
-    for (const QString &line : std::as_const(lines)) {
-        const bool isOneCell =
-            line.trimmed().isEmpty() || (column != NodeColumn::Address && !line.contains(u'['));
-        const std::optional<QStringList> cells =
-            isOneCell ? QStringList{line.trimmed()} : expandRangePatterns(line);
-        if (!cells || values.size() + cells->size() > kMaxExpandedValueCount)
-            return {};
-        values += *cells;
-    }
-    return values;
+    const bool isRange =
+        column == NodeColumn::Address || (isNameOrPathColumn(column) && text.contains(u'['));
+    return isRange ? expandRangePatterns(text).value_or(QStringList()) : QStringList();
 }
 
 void writeValuesDownColumn(ClusterPlan &plan, const ProductProfile *profile, int firstRow,
@@ -190,7 +177,8 @@ void writeValuesDownColumn(ClusterPlan &plan, const ProductProfile *profile, int
     const ClusterPlan planBeforeAddingNodes = plan;
     PortAllocator portAllocator(planBeforeAddingNodes, profile);
     for (const QString &value : values.sliced(overwrittenRowCount)) {
-        NodePlan node = suggestedNode(plan, &plan.nodes.constLast());
+        NodePlan node =
+            suggestedNode(plan, plan.nodes.isEmpty() ? nullptr : &plan.nodes.constLast());
         setCellText(node, column, value);
         portAllocator.assignPorts(node);
         plan.nodes.append(node);

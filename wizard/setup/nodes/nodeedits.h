@@ -32,9 +32,8 @@ void removeRows(ClusterPlan &plan, const QList<int> &rows);
 /// the edge of the table do not move.
 void moveRowsOneStep(ClusterPlan &plan, const QList<int> &rows, int direction);
 
-/// Returns the values of a range such as "192.0.2.[21-27]", of a list of addresses, or of the lines
-/// of a pasted column, where an empty line is an empty cell. Returns an empty list for an invalid
-/// range, or if the column does not accept ranges.
+/// Returns the values of a typed range such as "192.0.2.[21-27]", or of a list of addresses.
+/// Returns an empty list for any other text, or if the column does not accept ranges.
 QStringList expandCellRange(NodeColumn column, const QString &text);
 /// Writes `values` into consecutive cells of `column`, from `firstRow` downwards. If there are more
 /// values than rows, new nodes are appended, which get the roles of the last node.

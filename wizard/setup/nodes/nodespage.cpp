@@ -5,6 +5,7 @@
 #include "frame/widgets/emptystate.h"
 #include "frame/widgets/form.h"
 #include "setup/nodes/nodeactions.h"
+#include "setup/nodes/nodeinput.h"
 #include "setup/nodes/nodetable.h"
 #include "setup/nodes/nodetablemodel.h"
 
@@ -22,12 +23,17 @@ namespace das {
 
 NodesPage::NodesPage(PlanSession &session)
     : PlanPage(session, u"nodes"_s,
-               tr("One row per node. A range such as 192.0.2.[21-27] in a cell fills the rows "
-                  "below it.")),
+               tr("One row per node. Paste a spreadsheet, or type a range such as 192.0.2.[21-27] "
+                  "to fill the rows.")),
       m_model(new NodeTableModel(session, this)),
       m_table(new NodeTable(session, *m_model)),
       m_nodeActions(new NodeActions(session, *m_model, *m_table))
 {
+    auto *inputBar = new InputBar(session);
+    new InputFilter(*this, [this, &session, inputBar](const SentInput &input) {
+        return takeNodeTable(session, *inputBar, input, *m_table);
+    });
+    body()->addWidget(inputBar);
     body()->addWidget(m_table);
     body()->addWidget(buildToolbar());
     buildEmptyTablePlaceholder();
