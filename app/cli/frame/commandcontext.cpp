@@ -304,13 +304,10 @@ std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandCon
     return input;
 }
 
-std::optional<PackInspectionResults> requireValidPlan(const DeploymentInput &input, PlanUse use,
-                                                      CommandContext &context)
+bool rejectPlanErrors(const QList<Issue> &errors, const QString &planFile, CommandContext &context)
 {
-    const PlanInspection inspection = inspectPlan(input);
-    const QList<Issue> errors = inspection.errorsThatBlock(use);
     if (errors.isEmpty())
-        return inspection.files;
+        return false;
     context.printMessageRows(issueRows(errors));
     if (std::ranges::all_of(
             errors, [](const Issue &error) { return error.has(IssueFlag::UnreadableFile); }))
@@ -319,8 +316,17 @@ std::optional<PackInspectionResults> requireValidPlan(const DeploymentInput &inp
     else
         context.reportError(
             ExitUsage,
-            {Text::tr("Correct these errors in %1, and repeat the command.").arg(input.planFile)});
-    return std::nullopt;
+            {Text::tr("Correct these errors in %1, and repeat the command.").arg(planFile)});
+    return true;
+}
+
+std::optional<PackInspectionResults> requireValidPlan(const DeploymentInput &input, PlanUse use,
+                                                      CommandContext &context)
+{
+    const PlanInspection inspection = inspectPlan(input);
+    if (rejectPlanErrors(inspection.errorsThatBlock(use), input.planFile, context))
+        return std::nullopt;
+    return inspection.files;
 }
 
 std::optional<DeploymentInput> loadPlanToOperate(CommandContext &context)

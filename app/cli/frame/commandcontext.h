@@ -109,9 +109,12 @@ std::optional<DeploymentInput> loadPlan(const QString &file, CommandContext &con
 /// added to the loaded plan.
 std::optional<DeploymentInput> loadSupportedPlan(const QString &file, CommandContext &context);
 
-/// Returns the files that inspectPlan() has read. If errors of the plan block `use`, prints them
-/// and returns std::nullopt. The exit code in `context` is then ExitFailure if each error is about
-/// an unreadable file, and ExitUsage otherwise.
+/// Prints `errors`, and returns true if there are any. The exit code in `context` is then
+/// ExitFailure if each error is about an unreadable file, and ExitUsage otherwise.
+bool rejectPlanErrors(const QList<Issue> &errors, const QString &planFile, CommandContext &context);
+
+/// Returns the files that inspectPlan() has read, or std::nullopt if rejectPlanErrors() has printed
+/// errors that block `use`.
 std::optional<PackInspectionResults> requireValidPlan(const DeploymentInput &input, PlanUse use,
                                                       CommandContext &context);
 

@@ -5,6 +5,7 @@
 #include "base/support/text.h"
 #include "cli/setup/secretsource.h"
 #include "setup/prerequisites/databasesql.h"
+#include "setup/rules/inspection.h"
 #include "setup/services/databases/preparation.h"
 #include "setup/services/preparedatabases.h"
 
@@ -82,10 +83,19 @@ void createDatabases(DeploymentInput &input, CommandContext &context)
     context.suggestNextCommand(u"test"_s);
 }
 
+/// Returns an error for each password in a URL of the plan, which the SQL could repeat. Other
+/// errors do not stop this command, because the databases may be created before the plan is whole.
+QList<Issue> passwordsInUrls(const DeploymentInput &input)
+{
+    QList<Issue> errors = inspectPlan(input).issues;
+    errors.removeIf([](const Issue &issue) { return !issue.id.endsWith(".secret"_L1); });
+    return errors;
+}
+
 void runDatabases(CommandContext &context)
 {
     std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
-    if (!input)
+    if (!input || rejectPlanErrors(passwordsInUrls(*input), input->planFile, context))
         return;
     if (context.hasFlag(u"--create"_s))
         return createDatabases(*input, context);
