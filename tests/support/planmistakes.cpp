@@ -463,6 +463,7 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.eventStore.zookeeperQuorum[1] += u":zk"_s; });
     addRow("error hbase.quorum.invalid eventStore/zookeeperQuorum", [](ClusterPlan &plan) {
         plan.eventStore.zookeeperQuorum.last() += u":2181/hbase-unsecure"_s;
+        plan.eventStore.znodeParent = u"/other"_s;
     });
     addRow("error hbase.znode.not-absolute eventStore/znodeParent",
            [](ClusterPlan &plan) { plan.eventStore.znodeParent = u"hbase-unsecure"_s; });

@@ -124,6 +124,7 @@ with zipfile.ZipFile('sent.zip', 'w') as pack:
     void launcher_keeps_bytes_that_are_not_utf8()
     {
         const QString launcher = u"bin/wso2server.sh"_s;
+        m_pair->addLaunchers();
         const QByteArray comment = "# Z\xfcrich\n";
         save(u"pack/"_s + launcher,
              readFile(m_pair->path(u"pack/"_s + launcher)).value() + comment);
