@@ -188,12 +188,12 @@ if [ $# -gt 0 ]; then
 fi
 run style
 
-# The step "cluster" waits for downloads and servers much of the time. Steps that only compute run beside it, at a low priority.
+# The steps "cluster" and "hosts" wait for downloads and servers much of the time. Steps that only compute run beside it, at a low priority.
 nice sh packaging/check.sh packages all_tests lint >build/beside-cluster.log 2>&1 &
 status=0
-sh packaging/check.sh cluster || status=$?
+sh packaging/check.sh cluster hosts || status=$?
 wait $! || status=$?
 cat build/beside-cluster.log
 [ "$status" = 0 ] || exit "$status"
 
-run java8 hosts slow
+run java8 slow

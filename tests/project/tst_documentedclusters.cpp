@@ -3,6 +3,7 @@
 #include "base/profile/profilecatalog.h"
 #include "cli/frame/cli.h"
 #include "support/documents.h"
+#include "support/exhaustive.h"
 #include "support/mariadbserver.h"
 #include "support/networksandbox.h"
 #include "support/resultmacros.h"
@@ -350,6 +351,8 @@ private slots:
                                        .section(u"\n## Your first cluster\n"_s, 1)
                                        .section(u"\n## "_s, 0, 0)
                                 << 7;
+        if (!test::isExhaustiveRun())
+            return;
         QTest::newRow("seven nodes") << readDocument(u"resources/guide/seven-nodes.md"_s) << 7;
         QTest::newRow("pair") << readDocument(u"resources/guide/pair.md"_s) << 2;
     }
