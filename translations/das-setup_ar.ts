@@ -3779,10 +3779,6 @@
         <translation>شغّله: bin/hbase-daemon.sh start master</translation>
     </message>
     <message>
-        <source>The plan has %1. DAS finds the master through ZooKeeper, so this is only a difference in the documents</source>
-        <translation>تذكر الخطة %1. يعثر DAS على الخادم الرئيسي عبر ZooKeeper، لذا فهذا اختلاف في المستندات فقط</translation>
-    </message>
-    <message>
         <source>Check the master&apos;s log. It waits while HDFS is in safe mode</source>
         <translation>راجع سجل الخادم الرئيسي. فهو ينتظر ما دام HDFS في الوضع الآمن</translation>
     </message>
@@ -13787,10 +13783,6 @@
         <translation>يأخذ مخزن الأحداث من ملفات site الخاصة بـ Hadoop أو مجلدها أو ملفها المضغوط</translation>
     </message>
     <message>
-        <source>Its key in the plan is eventStore/znodeParent</source>
-        <translation>مفتاحه في الخطة هو eventStore/znodeParent</translation>
-    </message>
-    <message>
         <source>The file is a certificate or a key, and not a keystore. Put both into one with openssl pkcs12 -export</source>
         <translation>الملف شهادة أو مفتاح، وليس مخزن مفاتيح. اجمعهما في مخزن واحد باستخدام openssl pkcs12 -export</translation>
     </message>
@@ -14065,6 +14057,18 @@
     <message>
         <source>Taken: %1</source>
         <translation>أُخذ: %1</translation>
+    </message>
+    <message>
+        <source>Its key in the plan is %1</source>
+        <translation>مفتاحه في الخطة هو %1</translation>
+    </message>
+    <message>
+        <source>The active master is %1, but the plan has %2</source>
+        <translation>الخادم الرئيسي النشط هو %1، لكن الخطة تذكر %2</translation>
+    </message>
+    <message>
+        <source>Enter the active master, so that the firewall rules let the nodes reach it</source>
+        <translation>أدخل الخادم الرئيسي النشط حتى تسمح قواعد جدار الحماية للعقد بالوصول إليه</translation>
     </message>
 </context>
 <context>

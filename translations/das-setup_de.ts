@@ -3775,10 +3775,6 @@
         <translation>Starten Sie ihn: bin/hbase-daemon.sh start master</translation>
     </message>
     <message>
-        <source>The plan has %1. DAS finds the master through ZooKeeper, so this is only a difference in the documents</source>
-        <translation>Im Plan steht %1. DAS findet den Master über ZooKeeper, daher betrifft der Unterschied nur die Dokumente</translation>
-    </message>
-    <message>
         <source>Check the master&apos;s log. It waits while HDFS is in safe mode</source>
         <translation>Prüfen Sie das Log des Masters. Er wartet, solange HDFS im Safe Mode ist</translation>
     </message>
@@ -13595,10 +13591,6 @@
         <translation>Übernimmt den Ereignisspeicher aus den Site-Dateien von Hadoop, ihrem Ordner oder ihrem Zip</translation>
     </message>
     <message>
-        <source>Its key in the plan is eventStore/znodeParent</source>
-        <translation>Sein Schlüssel im Plan ist eventStore/znodeParent</translation>
-    </message>
-    <message>
         <source>The file is a certificate or a key, and not a keystore. Put both into one with openssl pkcs12 -export</source>
         <translation>Die Datei ist ein Zertifikat oder ein Schlüssel, kein Keystore. Fassen Sie beide mit openssl pkcs12 -export zu einem zusammen</translation>
     </message>
@@ -13857,6 +13849,18 @@
     <message>
         <source>Taken: %1</source>
         <translation>Übernommen: %1</translation>
+    </message>
+    <message>
+        <source>Its key in the plan is %1</source>
+        <translation>Sein Schlüssel im Plan ist %1</translation>
+    </message>
+    <message>
+        <source>The active master is %1, but the plan has %2</source>
+        <translation>Der aktive Master ist %1, aber im Plan steht %2</translation>
+    </message>
+    <message>
+        <source>Enter the active master, so that the firewall rules let the nodes reach it</source>
+        <translation>Tragen Sie den aktiven Master ein, damit die Firewall-Regeln die Knoten zu ihm durchlassen</translation>
     </message>
 </context>
 <context>

@@ -3775,10 +3775,6 @@
         <translation>Inícielo: bin/hbase-daemon.sh start master</translation>
     </message>
     <message>
-        <source>The plan has %1. DAS finds the master through ZooKeeper, so this is only a difference in the documents</source>
-        <translation>El plan indica %1. DAS encuentra el maestro mediante ZooKeeper, así que la diferencia solo afecta a los documentos</translation>
-    </message>
-    <message>
         <source>Check the master&apos;s log. It waits while HDFS is in safe mode</source>
         <translation>Revise el log del maestro. Espera mientras HDFS está en modo seguro</translation>
     </message>
@@ -13595,10 +13591,6 @@
         <translation>Toma el almacén de eventos de los archivos site de Hadoop, su carpeta o su zip</translation>
     </message>
     <message>
-        <source>Its key in the plan is eventStore/znodeParent</source>
-        <translation>Su clave en el plan es eventStore/znodeParent</translation>
-    </message>
-    <message>
         <source>The file is a certificate or a key, and not a keystore. Put both into one with openssl pkcs12 -export</source>
         <translation>El archivo es un certificado o una clave, no un almacén de claves. Reúna ambos en uno con openssl pkcs12 -export</translation>
     </message>
@@ -13857,6 +13849,18 @@
     <message>
         <source>Taken: %1</source>
         <translation>Incorporado: %1</translation>
+    </message>
+    <message>
+        <source>Its key in the plan is %1</source>
+        <translation>Su clave en el plan es %1</translation>
+    </message>
+    <message>
+        <source>The active master is %1, but the plan has %2</source>
+        <translation>El maestro activo es %1, pero el plan indica %2</translation>
+    </message>
+    <message>
+        <source>Enter the active master, so that the firewall rules let the nodes reach it</source>
+        <translation>Introduzca el maestro activo para que las reglas del cortafuegos permitan a los nodos llegar a él</translation>
     </message>
 </context>
 <context>

@@ -3775,10 +3775,6 @@
         <translation>Inicie-o: bin/hbase-daemon.sh start master</translation>
     </message>
     <message>
-        <source>The plan has %1. DAS finds the master through ZooKeeper, so this is only a difference in the documents</source>
-        <translation>O plano indica %1. O DAS encontra o master pelo ZooKeeper, por isso a diferença só afeta os documentos</translation>
-    </message>
-    <message>
         <source>Check the master&apos;s log. It waits while HDFS is in safe mode</source>
         <translation>Verifique o log do master. Ele aguarda enquanto o HDFS está no modo de segurança</translation>
     </message>
@@ -13595,10 +13591,6 @@
         <translation>Obtém o armazenamento de eventos dos arquivos site do Hadoop, da pasta ou do zip deles</translation>
     </message>
     <message>
-        <source>Its key in the plan is eventStore/znodeParent</source>
-        <translation>A chave dele no plano é eventStore/znodeParent</translation>
-    </message>
-    <message>
         <source>The file is a certificate or a key, and not a keystore. Put both into one with openssl pkcs12 -export</source>
         <translation>O arquivo é um certificado ou uma chave, e não um keystore. Reúna os dois em um com openssl pkcs12 -export</translation>
     </message>
@@ -13857,6 +13849,18 @@
     <message>
         <source>Taken: %1</source>
         <translation>Incorporado: %1</translation>
+    </message>
+    <message>
+        <source>Its key in the plan is %1</source>
+        <translation>A chave dele no plano é %1</translation>
+    </message>
+    <message>
+        <source>The active master is %1, but the plan has %2</source>
+        <translation>O master ativo é %1, mas o plano indica %2</translation>
+    </message>
+    <message>
+        <source>Enter the active master, so that the firewall rules let the nodes reach it</source>
+        <translation>Informe o master ativo para que as regras de firewall permitam que os nós o alcancem</translation>
     </message>
 </context>
 <context>

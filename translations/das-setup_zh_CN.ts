@@ -3774,10 +3774,6 @@
         <translation>请将其启动：bin/hbase-daemon.sh start master</translation>
     </message>
     <message>
-        <source>The plan has %1. DAS finds the master through ZooKeeper, so this is only a difference in the documents</source>
-        <translation>方案中为 %1。DAS 通过 ZooKeeper 查找 Master，因此这只是文档上的差异</translation>
-    </message>
-    <message>
         <source>Check the master&apos;s log. It waits while HDFS is in safe mode</source>
         <translation>请检查 Master 的日志。HDFS 处于安全模式时，它会一直等待</translation>
     </message>
@@ -13547,10 +13543,6 @@
         <translation>从 Hadoop 的 site 文件、其文件夹或 zip 中获取事件存储</translation>
     </message>
     <message>
-        <source>Its key in the plan is eventStore/znodeParent</source>
-        <translation>它在方案中的键是 eventStore/znodeParent</translation>
-    </message>
-    <message>
         <source>The file is a certificate or a key, and not a keystore. Put both into one with openssl pkcs12 -export</source>
         <translation>该文件是证书或密钥，而不是密钥库。请用 openssl pkcs12 -export 将两者放入一个密钥库</translation>
     </message>
@@ -13805,6 +13797,18 @@
     <message>
         <source>Taken: %1</source>
         <translation>已采用：%1</translation>
+    </message>
+    <message>
+        <source>Its key in the plan is %1</source>
+        <translation>它在方案中的键是 %1</translation>
+    </message>
+    <message>
+        <source>The active master is %1, but the plan has %2</source>
+        <translation>主用 Master 是 %1，但方案中为 %2</translation>
+    </message>
+    <message>
+        <source>Enter the active master, so that the firewall rules let the nodes reach it</source>
+        <translation>请输入主用 Master，以便防火墙规则允许节点访问它</translation>
     </message>
 </context>
 <context>

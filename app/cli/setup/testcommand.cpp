@@ -37,7 +37,9 @@ QString commandForFix(SuggestedFix fix)
     case SuggestedFix::UseInnoDb:
         return Text::tr("Set eventStore/innoDb to true in the plan");
     case SuggestedFix::UseZnode:
-        return Text::tr("Its key in the plan is eventStore/znodeParent");
+        return Text::tr("Its key in the plan is %1").arg("eventStore/znodeParent"_L1);
+    case SuggestedFix::UseHBaseMaster:
+        return Text::tr("Its key in the plan is %1").arg("eventStore/hbaseMaster"_L1);
     case SuggestedFix::RunSql:
         return Text::tr("`das-setup databases` prints that SQL");
     case SuggestedFix::PrepareThreshold:

@@ -15,10 +15,15 @@ namespace {
 
 constexpr qsizetype kMaxPeerNodesToCheck = 20;
 
-NetworkEndpoint endpointFromHostAndPort(const QString &hostAndPort, const QString &purpose)
+/// The nodes find the active master through ZooKeeper (facts: event store, hbase). They therefore
+/// work even if the port that the plan names is closed.
+NetworkEndpoint hbaseMasterEndpoint(const EventStorePlan &store)
 {
-    const auto [host, port] = readHost(hostAndPort);
-    return {host, port == 0 ? QString() : QString::number(port), purpose};
+    const auto [host, port] = readHost(store.hbaseMaster);
+    return {.host = host,
+            .port = port == 0 ? QString() : QString::number(port),
+            .purpose = u"HBase master"_s,
+            .mustBeOpen = false};
 }
 
 NetworkEndpoint endpointFromUrl(const QString &text, const QString &purpose)
@@ -69,7 +74,7 @@ QList<NetworkEndpoint> externalServiceEndpoints(const ProductProfile &profile,
     if (plan.eventStore.kind == EventStoreKind::HBase) {
         for (const auto &[host, port] : zooKeeperServers(plan.eventStore))
             connections.append({host, QString::number(port), Text::tr("ZooKeeper of HBase")});
-        connections.append(endpointFromHostAndPort(plan.eventStore.hbaseMaster, u"HBase master"_s));
+        connections.append(hbaseMasterEndpoint(plan.eventStore));
         if (profile.traits.hasAnalyticsFileSystem) {
             for (const QUrl &url : nameNodeUrls(plan.eventStore))
                 connections.append(endpointFromUrl(url.toString(), u"HDFS NameNode"_s));

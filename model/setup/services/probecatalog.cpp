@@ -196,12 +196,17 @@ QList<ProbeTask> probeTasks(const ProbeInput &input, ServiceIds services)
 
 Fix fixSuggestedByTest(const ProbeReport &report)
 {
-    if (report.facts.fix != SuggestedFix::UseZnode)
-        return fixSuggestedByDatabaseTest(report.facts.fix, report.target);
-    return {.label = Text::tr("Use %1").arg(report.facts.znode),
-            .apply = [znode = report.facts.znode](ClusterPlan &plan) {
-                plan.eventStore.znodeParent = znode;
-            }};
+    const auto enterFoundValue = [&value =
+                                      report.facts.foundValue](QString EventStorePlan::*setting) {
+        return Fix{
+            .label = Text::tr("Use %1").arg(value),
+            .apply = [value, setting](ClusterPlan &plan) { plan.eventStore.*setting = value; }};
+    };
+    if (report.facts.fix == SuggestedFix::UseZnode)
+        return enterFoundValue(&EventStorePlan::znodeParent);
+    if (report.facts.fix == SuggestedFix::UseHBaseMaster)
+        return enterFoundValue(&EventStorePlan::hbaseMaster);
+    return fixSuggestedByDatabaseTest(report.facts.fix, report.target);
 }
 
 } // namespace das

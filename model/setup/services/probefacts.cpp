@@ -16,6 +16,7 @@ const QMap<SuggestedFix, QString> kSuggestedFixNames{
     {SuggestedFix::EncryptWithNewDriver, u"encrypt-with-new-driver"_s},
     {SuggestedFix::UseOlderDriver, u"older-driver"_s},
     {SuggestedFix::UseZnode, u"use-znode"_s},
+    {SuggestedFix::UseHBaseMaster, u"use-hbase-master"_s},
     {SuggestedFix::CreateTables, u"create-tables"_s},
     {SuggestedFix::CreateDatabases, u"create-databases"_s},
     {SuggestedFix::RunSql, u"run-sql"_s}};
@@ -55,8 +56,8 @@ QJsonObject probeFactsToJson(const ProbeFacts &facts)
         json[u"driverClass"] = facts.judgedDriverClass;
     if (facts.wasDriverRun)
         json[u"wasDriverRun"] = true;
-    if (!facts.znode.isEmpty())
-        json[u"znode"] = facts.znode;
+    if (!facts.foundValue.isEmpty())
+        json[u"foundValue"] = facts.foundValue;
     if (facts.fix != SuggestedFix::None)
         json[u"fix"] = kSuggestedFixNames.value(facts.fix);
     return json;
@@ -69,7 +70,7 @@ ProbeFacts probeFactsFromJson(const QJsonObject &json)
                      .version = json[u"version"].toString(),
                      .judgedDriverClass = json[u"driverClass"].toString(),
                      .wasDriverRun = json[u"wasDriverRun"].toBool(),
-                     .znode = json[u"znode"].toString(),
+                     .foundValue = json[u"foundValue"].toString(),
                      .fix = kSuggestedFixNames.key(json[u"fix"].toString(), SuggestedFix::None)};
     if (json.contains(u"used"))
         facts.isEncrypted = json[u"used"].toBool();

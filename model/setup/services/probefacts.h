@@ -23,7 +23,8 @@ enum class SuggestedFix : quint8 {
     Encrypt,
     EncryptWithNewDriver, ///< Does the same, and replaces a driver that is too old for that.
     UseOlderDriver,       ///< Returns to Connector/J 5.1, without encryption.
-    UseZnode,             ///< Enters ProbeFacts::znode as the ZooKeeper path of HBase.
+    UseZnode,             ///< Enters ProbeFacts::foundValue as the ZooKeeper path of HBase.
+    UseHBaseMaster,       ///< Enters ProbeFacts::foundValue as the HBase master.
     CreateTables,         ///< Creates the product's missing tables.
     CreateDatabases,      ///< Creates the missing databases, for which the user has the privileges.
     RunSql, ///< An administrator must create the missing databases with SQL statements.
@@ -61,7 +62,7 @@ struct ProbeFacts {
     std::optional<QStringList> judgedDrivers = {};
     QString judgedDriverClass = {};
     bool wasDriverRun = false; ///< True if the driver of every node has connected.
-    QString znode = {};        ///< The ZooKeeper path of HBase, if it is not that of the plan.
+    QString foundValue = {};   ///< What the server has in place of the plan's value, for `fix`.
     SuggestedFix fix = SuggestedFix::None;
 };
 

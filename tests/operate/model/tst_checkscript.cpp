@@ -163,6 +163,20 @@ private slots:
                  qPrintable(run.output));
     }
 
+    void closed_port_of_the_planned_hbase_master_passes_data() { test::addShellRows(); }
+    void closed_port_of_the_planned_hbase_master_passes()
+    {
+        EventStorePlan &store = m_fixture->plan.eventStore;
+        store.kind = EventStoreKind::HBase;
+        store.zookeeperQuorum = {u"127.0.0.1"_s};
+        store.zookeeperPort = m_dummyTcpListener.serverPort();
+        store.hdfs = u"hdfs://127.0.0.1:%1"_s.arg(m_dummyTcpListener.serverPort());
+        store.hbaseMaster = u"127.0.0.2:%1"_s.arg(findFreePort());
+        const ScriptRun run = runCheck();
+        QVERIFY2(run.exitCode == 0 && run.output.contains(store.hbaseMaster + u" is closed"_s),
+                 qPrintable(run.output));
+    }
+
     void each_missing_requirement_is_reported_data() { test::addShellRows(); }
     void each_missing_requirement_is_reported()
     {

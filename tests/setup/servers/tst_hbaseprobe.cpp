@@ -219,14 +219,25 @@ private slots:
         QVERIFY(test::reportForCheck(reports, u"master"_s).summary.contains(u"refuses"_s));
     }
 
-    void master_other_than_the_planned_one_gives_a_hint()
+    void planned_master_that_hbase_lacks_is_not_green_and_the_real_one_is_offered()
     {
         QVERIFY(writeTestZnode(u"/hbase/master"_s,
                                test::masterZnodeData("hbase-master", m_firstRegionServer.port())));
         const QList<ProbeReport> reports = test::runProbeTask(hbaseProbeTask());
-        QCOMPARE(describeChecksThatDidNotPass(reports), QString());
-        QVERIFY(test::reportForCheck(reports, u"master"_s)
-                    .hint.contains(u"The plan has "_s + masterAddress(m_fakeHBaseMaster.port())));
+        QCOMPARE(describeChecksThatDidNotPass(reports), u"master:warned"_s);
+        ClusterPlan corrected;
+        fixSuggestedByTest(test::reportForCheck(reports, u"master"_s)).apply(corrected);
+        QCOMPARE(corrected.eventStore.hbaseMaster, masterAddress(m_firstRegionServer.port()));
+    }
+
+    void planned_master_may_have_become_the_standby()
+    {
+        QVERIFY(writeTestZnode(u"/hbase/master"_s,
+                               test::masterZnodeData("hbase-spare", m_firstRegionServer.port())));
+        QVERIFY(writeTestZnode(
+            u"/hbase/backup-masters/hbase-master,%1,1450000000000"_s.arg(m_fakeHBaseMaster.port()),
+            "PBUF"));
+        QCOMPARE(describeChecksThatDidNotPass(test::runProbeTask(hbaseProbeTask())), QString());
     }
 
     void refused_region_server_connection_fails_only_one_check()

@@ -157,8 +157,8 @@ QVariantMap masterDetails(const HBaseRegistry &registry)
             {u"waitingMasters"_s, backupMasterNames.join(", "_L1)}};
 }
 
-/// Checks that the active HBase master responds. `plannedMaster` is the expected master as
-/// "host:port", or empty if the plan names none.
+/// Checks that the active HBase master responds, and that `plannedMaster` is that master or a
+/// standby. `plannedMaster` is "host:port", or empty if the plan names none.
 void checkHBaseMaster(ProbeRun &run, const HBaseRegistry &registry, const QString &plannedMaster)
 {
     if (!registry.master)
@@ -174,15 +174,23 @@ void checkHBaseMaster(ProbeRun &run, const HBaseRegistry &registry, const QStrin
         !fault.summary.isEmpty())
         return run.report(CheckId::Master, State::Error, fault.summary, fault.hint,
                           masterDetails(registry));
-    const bool isUnexpectedMaster =
-        !plannedMaster.isEmpty() && !isMasterNamedInPlan(run, plannedMaster, master);
-    run.report(CheckId::Master, State::Passed, Text::tr("The active master is %1").arg(name),
-               isUnexpectedMaster
-                   ? Text::tr("The plan has %1. DAS finds the master through ZooKeeper, so "
-                              "this is only a difference in the documents")
-                         .arg(plannedMaster)
-                   : QString(),
-               masterDetails(registry));
+    const auto isPlanned = [&](const HBaseServer &server) {
+        return isMasterNamedInPlan(run, plannedMaster, server);
+    };
+    if (plannedMaster.isEmpty() || isPlanned(master) ||
+        std::ranges::any_of(registry.backupMasters, isPlanned))
+        return run.report(CheckId::Master, State::Passed,
+                          Text::tr("The active master is %1").arg(name), {},
+                          masterDetails(registry));
+    run.report(
+        CheckId::Master,
+        {.status = State::Warning,
+         .summary =
+             Text::tr("The active master is %1, but the plan has %2").arg(name, plannedMaster),
+         .hint =
+             Text::tr("Enter the active master, so that the firewall rules let the nodes reach it"),
+         .details = masterDetails(registry),
+         .facts = {.foundValue = name, .fix = SuggestedFix::UseHBaseMaster}});
 }
 
 void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)

@@ -74,9 +74,10 @@ CheckResult missingParentZnodeResult(ZooKeeperSession &session, const QString &p
                 .arg(candidateParentZnodes.join(", "_L1), parentZnode),
             Text::tr("Enter the ZooKeeper path that HBase uses"),
             {},
-            candidateParentZnodes.size() > 1 ? ProbeFacts()
-                                             : ProbeFacts{.znode = candidateParentZnodes.first(),
-                                                          .fix = SuggestedFix::UseZnode}};
+            candidateParentZnodes.size() > 1
+                ? ProbeFacts()
+                : ProbeFacts{.foundValue = candidateParentZnodes.first(),
+                             .fix = SuggestedFix::UseZnode}};
 }
 
 QList<HBaseServer> parseServerNames(const QStringList &names)
