@@ -157,7 +157,7 @@ private slots:
         const QJsonObject json = QJsonDocument::fromJson(R"({
             "product": "MariaDB", "version": "10.11", "used": false,
             "present": ["a"], "missing": ["b", "c"], "notCreatable": ["c"], "tableCounts": {"a": 2},
-            "isAdminPasswordRight": false, "znode": "/hbase-unsecure",
+            "isAdminPasswordRight": false, "foundValue": "/hbase-unsecure",
             "maxConnections": 151, "needed": 500, "others": 3, "advised": 600,
             "judgedDrivers": ["driver.jar"], "driverClass": "a.Driver", "wasDriverRun": true,
             "fix": "run-sql"})")
