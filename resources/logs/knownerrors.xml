@@ -529,7 +529,12 @@
            means="Events are dropped, because they do not match their stream"
            lost="Events were lost, because the server could not match them to a stream"
            cure="Compare the stream's definition on this node with that of the publisher"/>
-    <error id="events.no-store" about="events" kind="permanent" signs="Unable to deploy the event store" subject-after="event store:"
+    <error id="events.table-race" about="events" kind="permanent" logger="AnalyticsEventStoreDeployer" signs="Unable to deploy the event store|Error while deploying file"
+           also="TableExistsException" subject-after="event store:|event store :|deploying file:|deploying file :"
+           means="The events of %1 are not stored, because two nodes have created its table at the same time"
+           cure="Restart all nodes together, before publishers connect"/>
+    <error id="events.no-store" about="events" kind="permanent" logger="AnalyticsEventStoreDeployer" signs="Unable to deploy the event store|Error while deploying file"
+           subject-after="event store:|event store :|deploying file:|deploying file :"
            means="The events of a stream are not stored, because its event store could not be deployed"
            cure="Read the cause below this line, and deploy the file in deployment/server/eventsink again"/>
     <error id="events.dispatcher" about="events" consequence="true" kind="permanent" signs="Error in dispatching events"

@@ -323,7 +323,7 @@ run_start() {
     else
         start_server
     fi
-    report_server
+    report_server && check_lasting_errors
 }
 
 run_stop() {

@@ -457,6 +457,8 @@ Result<> changeNodes(Rollout &run)
     const QList<StepBatch> &batches = run.schedule.batches;
     for (qsizetype i = 0; i < batches.size() && mayBeginNextBatch(run); ++i) {
         runBatch(run, batches[i]);
+        if (i + 1 == batches.size())
+            restartAfterRaceForTables(run);
         if (run.result.status != DeploymentResult::Status::Done ||
             keepsEventPortsClosed(run, batches[i], batches.value(i + 1)))
             continue;

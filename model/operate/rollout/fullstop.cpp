@@ -80,7 +80,7 @@ bool needsFullStop(const ClusterIssue &issue)
     // If the master has missed the end of its application, only the failing executors show it
     // (facts: spark, stopping worker).
     constexpr IssueSet kNeedsFullStop{
-        "spark.no-application spark.stopped spark.no-master spark.executors index.writer-closed index.sender-dead receiver.first-is-standby"_L1};
+        "spark.no-application spark.stopped spark.no-master spark.executors index.writer-closed index.sender-dead events.table-race receiver.first-is-standby"_L1};
     return !issue.isPast && issue.isIn(kNeedsFullStop);
 }
 
@@ -91,6 +91,30 @@ QList<ClusterIssue> findFaultsThatNeedFullStop(const ClusterDiagnosis &diagnosis
         faults += needsFullStop(cause) ? QList{cause} : cause.consequences;
     faults.removeIf([](const ClusterIssue &issue) { return !needsFullStop(issue); });
     return faults;
+}
+
+void restartAfterRaceForTables(Rollout &run)
+{
+    if (run.input.plan.eventStore.kind != EventStoreKind::HBase || !run.isNewCluster() ||
+        !run.canContinue())
+        return;
+    refreshReachableNodes(run);
+    const ClusterDiagnosis diagnosis = diagnose(*run.input.profile, run.input.plan, run.state());
+    if (std::ranges::none_of(diagnosis.nodes, [](const NodeDiagnosis &node) {
+            return node.hasIssue(IssueSet{"events.table-race"_L1});
+        }))
+        return;
+    const QStringList nodes = reachableNodesWhere(
+        run, [&run](const QString &node) { return run.state().find(node)->isRunning(); });
+    for (const auto scheduleSteps : {scheduleStop, scheduleStart}) {
+        for (const StepBatch &batch : scheduleSteps(run.input.plan, run.state(), nodes).batches) {
+            if (run.canContinue() && startsOrStopsServer(batch.first().action))
+                runBatch(run, batch);
+        }
+        refreshReachableNodes(run);
+    }
+    run.addWarning(Text::tr("The servers were restarted once, because they had created the same "
+                            "tables in HBase at the same time."));
 }
 
 void bringClusterBack(Rollout &run)

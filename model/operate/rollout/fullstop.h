@@ -16,6 +16,11 @@ bool needsFullStop(const ClusterIssue &issue);
 /// Returns the issues of `diagnosis` for which needsFullStop() is true.
 QList<ClusterIssue> findFaultsThatNeedFullStop(const ClusterDiagnosis &diagnosis);
 
+/// Restarts the servers of a new cluster if one has lost the race for a table in HBase, and so
+/// lacks an event store (facts: event store, new hbase table). Call it while the event ports are
+/// closed.
+void restartAfterRaceForTables(Rollout &run);
+
 /// Starts the servers that ran before a full stop of which a step has failed. A deployment first
 /// gives all nodes their previous files again, unless the servers could not start with those.
 void bringClusterBack(Rollout &run);

@@ -46,12 +46,12 @@ QString symlinkListShellFunction(const NodeNeeds &needs, const NodePlan &node)
     return generateShellForEachFunction("each_link"_L1, "LINK KIND"_L1, lines);
 }
 
-QStringList endpointsAsShellArguments(const QList<NetworkEndpoint> &connections, bool mustBeOpen)
+QStringList endpointsAsShellArguments(const QList<NetworkEndpoint> &connections,
+                                      NetworkEndpoint::Check check)
 {
     QStringList lines;
     for (const NetworkEndpoint &target : connections) {
-        const bool hasHostName = !target.host.isEmpty() && !target.host.contains(u' ');
-        if (target.mustBeOpen == mustBeOpen && hasHostName && !target.port.isEmpty())
+        if (target.check == check && !target.host.isEmpty())
             lines.append(shellQuoted(target.host) + u' ' + shellQuoted(target.port) + u' ' +
                          shellQuoted(target.purpose));
     }
@@ -64,13 +64,15 @@ QString portListShellFunctions(const NodeNeeds &needs, const NodePlan &node)
     for (const EffectivePort &port : needs.ports().portsOpenedBy(node))
         listeningPortRows.append(QString::number(port.number) + u' ' +
                                  shellQuoted(port.description));
-    const QList<NetworkEndpoint> connections =
-        needs.services() + peerEndpoints(needs.plan(), needs.ports(), node);
+    using enum NetworkEndpoint::Check;
+    const QList<NetworkEndpoint> peers = peerEndpoints(needs.plan(), needs.ports(), node);
     return generateShellForEachFunction("each_port"_L1, "PORT PURPOSE"_L1, listeningPortRows) +
            generateShellForEachFunction("each_service"_L1, "HOST PORT PURPOSE"_L1,
-                                        endpointsAsShellArguments(connections, true)) +
+                                        endpointsAsShellArguments(needs.services(), Fail)) +
+           generateShellForEachFunction("each_found_service"_L1, "HOST PORT PURPOSE"_L1,
+                                        endpointsAsShellArguments(needs.services(), Warn)) +
            generateShellForEachFunction("each_peer"_L1, "HOST PORT PURPOSE"_L1,
-                                        endpointsAsShellArguments(connections, false));
+                                        endpointsAsShellArguments(peers, Fail));
 }
 
 /// Returns the settings that describe the host and the server of `node`.

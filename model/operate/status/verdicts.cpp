@@ -29,7 +29,7 @@ constexpr FunctionRule kFunctionRules[] = {
     {ClusterFunction::Storing, QT_TRANSLATE_NOOP("das", "Storing"),
      QT_TRANSLATE_NOOP("das", "Events are not being stored."),
      QT_TRANSLATE_NOOP("das", "The event store responds"), Role::Receiver,
-     "events.dispatcher events.not-processed events.no-store events.on-standby store.hbase-log ha.disconnected ha.none-stores"_L1,
+     "events.dispatcher events.not-processed events.no-store events.table-race events.on-standby store.hbase-log ha.disconnected ha.none-stores"_L1,
      IssueSet("ha.two-active ha.missing index.sender-dead"_L1, ErrorSubject::EventStore)},
     {ClusterFunction::Searching, QT_TRANSLATE_NOOP("das", "Searching"),
      QT_TRANSLATE_NOOP("das", "Searches miss events."),

@@ -45,6 +45,7 @@ run_checks() { # RECORD
         each "$1" jar check_jar
     fi
     each "$1" service check_service_in_background
+    each "$1" found-service check_found_service_in_background
     wait
 }
 
@@ -183,5 +184,14 @@ check_service_in_background() { # HOST PORT NAME
         result ok service "$1:$2 responds ($3)."
     else
         result FAILED service "$1:$2 does not respond ($3). Start that service, or open the firewall."
+    fi &
+}
+
+# The server finds this service by itself, so the address in the plan may be out of date.
+check_found_service_in_background() { # HOST PORT NAME
+    if connect "$1" "$2"; then
+        result ok service "$1:$2 responds ($3)."
+    else
+        result warning service "$1:$2 does not respond ($3). Open the firewall, unless that server has moved."
     fi &
 }

@@ -322,15 +322,13 @@ prepare_start() {
     if [ -n "$unit" ]; then
         refuse service "This server is a service. Root must run: systemctl start $unit"
     fi
-    if has_run "$home"; then
-        if ! check_host "$record"; then
-            say "The server has run before, so it is started despite the failures above. Have them fixed."
-        fi
-        wait_for_earlier_node
-        return 0
-    fi
     if ! check_host "$record"; then
         object failed-check "The host is not ready. Fix what has failed above."
+    fi
+    if has_run "$home"; then
+        refuse_if_objected
+        wait_for_earlier_node
+        return 0
     fi
     if ! may_start_now; then
         # Two servers that fill an empty user database at the same time break each other's start.
@@ -567,11 +565,21 @@ check_server() {
         return 1
         ;;
     esac
-    results=$(run_server_checks)
-    if [ -n "$results" ]; then
-        say "$results"
+    report_checks "$(run_server_checks)"
+}
+
+# Prints the errors of this run whose effect lasts, with their cure, and fails if there is one.
+check_lasting_errors() {
+    signs=$(print_signs)
+    report_checks "$(check_log_for_damage | grep '^FAILED')"
+}
+
+# Prints RESULTS, and the cure if one of them is a failure. Fails in that case.
+report_checks() { # RESULTS
+    if [ -n "$1" ]; then
+        say "$1"
     fi
-    case $results in
+    case $1 in
     *FAILED*)
         say "The cure is to restart all nodes together. Tell the sender, and follow UPDATE.txt from AGREE ON A TIME."
         return 1
@@ -624,14 +632,21 @@ check_port_guard() {
 
 run_server_checks() {
     check_receiver
+    check_log_for_damage
+    if has_role analyzer; then
+        check_spark_master
+    fi
+}
+
+check_log_for_damage() {
+    if has_role receiver; then
+        check_event_stores
+    fi
     if has_role receiver || has_role indexer || has_role analyzer; then # All of them write to the index.
         check_index_sender
     fi
     if has_role indexer; then
         check_shards
-    fi
-    if has_role analyzer; then
-        check_spark_master
     fi
 }
 
@@ -660,6 +675,8 @@ print_signs() {
     with_lines "$(print_logs_of_run)" grep -a -h -o -s -E \
         -e 'Starting WSO2 Carbon|WSO2 Carbon started in|Became CEP HA (Active|Passive)|this IndexWriter is closed' \
         -e 'Exception processing: .*RemoteMemberIndexCommunicator' \
+        -e 'EventStoreDeployer.* (Error while deploying file|Unable to deploy the event store) ?: ?[^ ]+[.]xml' \
+        -e '(Deployed|Undeployed) successfully analytics event store ?: ?[^ ]+' \
         -e 'Started SPARK MASTER in spark://[^ ]+ with webUI port : [0-9]+' -- |
         uniq | awk '
             /^Starting WSO2 Carbon/ { signs = "" }
@@ -676,6 +693,23 @@ find_sign() { # TEXT
 # A log without a sign of damage proves nothing unless it reaches back to the start.
 has_whole_log() {
     find_sign 'Starting WSO2 Carbon'
+}
+
+# The server does not deploy an event store again after a failure (facts: logs, lost events). Each sign ends in its file.
+check_event_stores() {
+    failed_stores=$(say "$signs" | awk '
+        { name = $0; sub(/.*[ :\/]/, "", name) }
+        /EventStoreDeployer/ { has_failed[name] = 1 }
+        /successfully analytics event store/ { delete has_failed[name] }
+        END { for (name in has_failed) printf "%s%s", (count++ ? ", " : ""), name }')
+    if [ -n "$failed_stores" ]; then
+        result FAILED event-store "These event stores were not deployed, so their events are accepted and lost:" \
+            "$failed_stores. Keep the publishers away until the cure."
+    elif has_whole_log; then
+        result ok event-store "No event store has failed to deploy."
+    else
+        result unknown event-store "The oldest log of this run is gone, so an event store may have failed to deploy."
+    fi
 }
 
 check_index_sender() {

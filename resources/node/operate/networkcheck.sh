@@ -124,7 +124,7 @@ add_if_taken() { # PORT PURPOSE
 
 # Tests a TCP connection, and prints "HOST ANSWER PORT KIND PURPOSE" with tabs. KIND is "service" if the connection must be accepted.
 # For a "peer", a refused connection passes too, because it proves that the host is reachable. Peers are other nodes, which may not be
-# running yet, and Hadoop hosts, which may not use the port.
+# running yet. A "found" service only gets a warning, because the node finds that server by itself.
 test_connection() { # KIND HOST PORT PURPOSE
     target=$(address_of "$2")
     case $first_unresolved:$target in
@@ -135,6 +135,7 @@ test_connection() { # KIND HOST PORT PURPOSE
 }
 
 start_service_test() { test_connection service "$@" & }
+start_found_service_test() { test_connection found "$@" & }
 start_peer_test() { test_connection peer "$@" & }
 
 # Combines the lines of test_connection that have one cause: a host that gives the same answer on several ports. Only a service that
@@ -142,7 +143,7 @@ start_peer_test() { test_connection peer "$@" & }
 combine_connections() {
     sort -u | sort -t "$tab" -k 1,1 -k 3,3n | awk -F '\t' '
         {
-            key = $1 "\t" $2 "\t" ($2 !~ /^(open|refused)$/ ? "" : $4 == "peer" ? $4 : $3)
+            key = $1 "\t" $2 "\t" ($2 !~ /^(open|refused)$/ ? ($4 == "found") : $4 == "peer" ? $4 : $3)
             name = $5
             sub(/: .*/, "", name)
             if (!(key in ports)) { keys[++count] = key; answers[key] = $1 "\t" $2; kinds[key] = $4; purposes[key] = $5 }
@@ -154,13 +155,14 @@ combine_connections() {
 
 print_connection_result() { # HOST ANSWER PORTS KIND PURPOSE
     case $4-$2 in
-    service-open) passed "$1:$3 responds ($5)" ;;
+    service-open | found-open) passed "$1:$3 responds ($5)" ;;
     peer-open) passed "$1:$3 can be reached ($5)" ;;
     peer-refused) passed "$1:$3 is closed, but its host can be reached ($5)" ;;
     service-refused) failed connection "%1:%2 refuses connections (%3): start that service, or correct the plan" "$1" "$3" "$5" ;;
+    *-untested) warned missing-program "connections to other hosts were not tested: install bash or nc" ;;
+    found-*) warned connection "%1:%2 does not respond (%3): check the firewall, or test the connection to update the plan" "$1" "$3" "$5" ;;
     *-silent) failed connection "%1:%2 does not respond (%3): check the firewall, and that the host is running" "$1" "$3" "$5" ;;
     *-unresolved) failed connection "%1:%2 cannot be reached (%3): its name does not resolve to an IPv4 address. Add it to DNS or /etc/hosts" "$1" "$3" "$5" ;;
-    *-untested) warned missing-program "connections to other hosts were not tested: install bash or nc" ;;
     *) failed connection "%1:%2 cannot be reached (%3): %4. Check the address and the network" "$1" "$3" "$5" "$2" ;;
     esac
 }
@@ -177,6 +179,7 @@ check_network() {
     check_ports
     {
         each_service start_service_test
+        each_found_service start_found_service_test
         each_peer start_peer_test
         wait
     } | combine_connections | while IFS=$tab read -r host answer ports kind purpose; do

@@ -163,8 +163,8 @@ private slots:
                  qPrintable(run.output));
     }
 
-    void closed_port_of_the_planned_hbase_master_passes_data() { test::addShellRows(); }
-    void closed_port_of_the_planned_hbase_master_passes()
+    void closed_port_of_the_planned_hbase_master_is_only_a_warning_data() { test::addShellRows(); }
+    void closed_port_of_the_planned_hbase_master_is_only_a_warning()
     {
         EventStorePlan &store = m_fixture->plan.eventStore;
         store.kind = EventStoreKind::HBase;
@@ -173,7 +173,8 @@ private slots:
         store.hdfs = u"hdfs://127.0.0.1:%1"_s.arg(m_dummyTcpListener.serverPort());
         store.hbaseMaster = u"127.0.0.2:%1"_s.arg(findFreePort());
         const ScriptRun run = runCheck();
-        QVERIFY2(run.exitCode == 0 && run.output.contains(store.hbaseMaster + u" is closed"_s),
+        QVERIFY2(run.exitCode == 0 &&
+                     run.output.contains(u"warning=%1 does not respond"_s.arg(store.hbaseMaster)),
                  qPrintable(run.output));
     }
 

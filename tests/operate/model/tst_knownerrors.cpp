@@ -485,7 +485,15 @@ const LogSample kSamples[] = {
      "Caused by: a.EventConversionException: No StreamDefinition for streamId orders:1.0.0 present "
      "in cache"},
     {"events.dropped", "ERROR", "a.QueueWorker", "Dropping wrongly formatted event sent for -1234"},
-    {"events.no-store", "ERROR", "a.B", "Unable to deploy the event store: ORDERS.xml"},
+    {"events.no-store", "ERROR", "a.AnalyticsEventStoreDeployer",
+     "Unable to deploy the event store: ORDERS.xml"},
+    {"events.no-store", "ERROR", "a.AnalyticsEventStoreDeployer",
+     "Error while deploying file: ORDERS.xml for tenant id: -1234"},
+    {"events.table-race", "ERROR", "a.AnalyticsEventStoreDeployer",
+     "Unable to deploy the event store: ORDERS.xml. TableExistsException"},
+    {"events.table-race", "ERROR", "a.AnalyticsEventStoreDeployer",
+     "Error while deploying file: ORDERS.xml for tenant id: -1234\nCaused by: "
+     "org.apache.hadoop.hbase.TableExistsException: ANX"},
     {"events.not-processed", "ERROR", "a.AnalyticsEventQueueWorker", "Error processing event."},
     {"index.not-indexed", "ERROR", "a.AnalyticsEventQueueWorker",
      "Error processing event. java.lang.NullPointerException",

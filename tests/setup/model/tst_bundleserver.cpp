@@ -191,6 +191,23 @@ private slots:
         VERIFY_RUN(run(u"status"_s), 1, "has not finished its start");
     }
 
+    void event_store_that_was_not_deployed_is_reported_until_it_is()
+    {
+        m_fixture->node.roles = Role::Receiver;
+        QCOMPARE(installNewBundle().exitCode, 0);
+        setServerBehavior("echo 'WSO2 Carbon started in 1 sec'\n"
+                          "for name in A B; do\n"
+                          "    echo \"ERROR {a.AnalyticsEventStoreDeployer} -  Error while "
+                          "deploying file: $name.xml for tenant id: -1234\"\n"
+                          "done\n");
+        VERIFY_RUN(start(), 1, "[event-store]");
+        appendToLog("Deployed successfully analytics event store: A.xml\n");
+        VERIFY_RUN(run(u"status"_s), 1, "accepted and lost: B.xml.");
+        VERIFY_RUN(start(), 1, "restart all nodes together");
+        appendToLog("Deployed successfully analytics event store: B.xml\n");
+        VERIFY_RUN(run(u"status"_s), 0, "No event store has failed");
+    }
+
     void status_asks_the_spark_master_for_its_application()
     {
         QCOMPARE(installNewBundle().exitCode, 0);
@@ -340,7 +357,7 @@ private slots:
         VERIFY_RUN(runOnHost(u"stop"_s), 2, "systemctl stop any.service [service]");
     }
 
-    void host_is_checked_before_the_stop_and_does_not_keep_the_server_down()
+    void host_is_checked_before_the_stop_and_before_each_start()
     {
         const QString link = m_fixture->folder.filePath(u"link"_s);
         m_fixture->plan.spark.symbolicLink = link;
@@ -363,8 +380,10 @@ private slots:
         QCOMPARE(ownFile(m_fixture->carbonXmlPath), "later");
 
         QCOMPARE(run(u"stop"_s).exitCode, 0);
-        VERIFY_RUN(run(u"start"_s, {u"--java-home"_s, QString::fromUtf8(jdk)}), 0,
-                   "started despite the failures");
+        const QStringList java{u"--java-home"_s, QString::fromUtf8(jdk)};
+        VERIFY_RUN(run(u"start"_s, java), 2, "--accept failed-check");
+        VERIFY_RUN(run(u"start"_s, java + QStringList{u"--accept"_s, u"failed-check"_s}), 0,
+                   "is running");
         QCOMPARE(ownFile(u"starts"_s).count('\n'), 2);
         VERIFY_RUN(run(u"undo"_s, {m_fixture->bundleId}), 1, "[link]");
     }
