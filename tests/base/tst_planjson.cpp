@@ -407,10 +407,9 @@ void TestPlanJson::invalid_plan_is_refused_with_its_line_data()
     addRow("password of a node",
            sampleJsonWith("\"portOffset\": 0,", "\"portOffset\": 0, \"svnPassword\": \"s3cret\","),
            u"59: nodes/0/svnPassword: a plan cannot contain a password"_s);
-    for (const char *key :
-         {"product", "pattern", "host", "user", "users", "registry", "metrics", "processedData",
-          "hbaseMaster", "url", "appendTenantId", "autoCommitNode", "masterCount", "id", "roles",
-          "ip", "hostName", "managementHostName"})
+    for (const char *key : {"product", "pattern", "host", "user", "users", "registry", "metrics",
+                            "processedData", "url", "appendTenantId", "autoCommitNode",
+                            "masterCount", "id", "roles", "ip", "hostName", "managementHostName"})
         QTest::addRow("%s missing", key) << sampleJsonWithout(QByteArray("\"") + key + "\":")
                                          << QLatin1StringView(key) + u": is missing"_s;
 }

@@ -186,6 +186,7 @@ private slots:
                                  u"eventProcessor"_s,
                                  u"eventProcessor/persistence"_s,
                                  u"eventStore/dfsDataDir"_s,
+                                 u"eventStore/hbaseMaster"_s,
                                  u"eventStore/hdfs"_s,
                                  u"eventStore/innoDb"_s,
                                  u"eventStore/znodeParent"_s,

@@ -219,6 +219,8 @@ QList<Mistake> mistakes()
     });
     addIpv6Row("connections/main/host", u"::1"_s);
     addRow("error address.ipv6 connections/main/url", [](ClusterPlan &plan) {
+        changeDatabaseType(plan.connection(), *databaseTypeOfUrl(u"jdbc:oracle:"_s));
+        plan.connection().driverJar = u"ojdbc8.jar"_s;
         plan.connection().host.clear();
         plan.connection().url = u"jdbc:oracle:thin:@2001:db8::5:1521:das"_s;
     });
@@ -327,8 +329,45 @@ QList<Mistake> mistakes()
            [](ClusterPlan &plan) { plan.databases.local.url = u"db1:3306/{database}"_s; });
     addRow("error database.url.format nodes/1/databaseUrl",
            [](ClusterPlan &plan) { plan.nodes[1].databaseUrl = u"jdbc://db1/own"_s; });
-    addRow("error mysql.host.loopback connections/main/host",
+    addRow("error address.loopback connections/main/host",
            [](ClusterPlan &plan) { plan.connection().host = u"localhost"_s; });
+    addRow("error address.loopback databases/users/url", [](ClusterPlan &plan) {
+        plan.databases.users.url = u"jdbc:mysql://127.0.0.1/userdb"_s;
+    });
+    addRow("error address.loopback eventStore/zookeeperQuorum",
+           [](ClusterPlan &plan) { plan.eventStore.zookeeperQuorum = {u"localhost"_s}; });
+    addRow("error address.loopback eventStore/hdfs",
+           [](ClusterPlan &plan) { plan.eventStore.hdfs = u"hdfs://0.0.0.0:9000"_s; });
+    addRow("error address.loopback deploymentSync/url",
+           [](ClusterPlan &plan) { plan.deploymentSync.url = u"https://localhost/svn/das"_s; });
+    addRow("error hdfs.underscore eventStore/hdfs", [](ClusterPlan &plan) {
+        plan.eventStore.hdfs = u"hdfs://hadoop_master:8020"_s;
+        plan.hosts.append({.name = u"hadoop_master"_s, .address = u"192.0.2.77"_s});
+    });
+    addRow("error node.host-name.other-host nodes/1/hostName", [](ClusterPlan &plan) {
+        plan.hosts.append({.name = plan.nodes[1].hostName.toUpper(), .address = u"192.0.2.77"_s});
+    });
+    addRow("error hbase.servers.format eventStore/regionServers",
+           [](ClusterPlan &plan) { plan.eventStore.regionServers = {u"hbase1.example.com"_s}; });
+    addRow("error hbase.znode.not-absolute eventStore/znodeParent",
+           [](ClusterPlan &plan) { plan.eventStore.znodeParent = u"/hbase/"_s; });
+    addRow("error node.database.shared databases/local/url", [](ClusterPlan &plan) {
+        plan.databases.local.url = jdbcUrl(plan.connection(), u"das"_s);
+    });
+    addRow("error mysql.url-options.escaped databases/users/url", [](ClusterPlan &plan) {
+        plan.databases.users.url = jdbcUrl(plan.connection(), u"userdb"_s) + u"&amp;a=b"_s;
+    });
+    addRow("error mysql.url-options.rewrite databases/users/url", [](ClusterPlan &plan) {
+        plan.connection().driverJar = u"mysql-connector-java-5.1.49.jar"_s;
+        plan.connection().driverClass = u"com.mysql.jdbc.Driver"_s;
+        plan.connection().urlOptions = u"useSSL=false"_s;
+        plan.databases.users.url =
+            jdbcUrl(plan.connection(), u"userdb"_s) + u"&rewriteBatchedStatements=true"_s;
+    });
+    addRow("error database.name.too-long databases/users/name",
+           [](ClusterPlan &plan) { plan.databases.users.name = QString(65, u'a'); });
+    addRow("warning database.name.long connections/main/user",
+           [](ClusterPlan &plan) { plan.connection().user = QString(33, u'a'); });
     addRow("error mysql.port.range connections/main/port",
            [](ClusterPlan &plan) { plan.connection().port = 0; });
     addRow("error mysql.user.missing connections/main/user",

@@ -4,11 +4,13 @@
 #include "base/plan/databaseservers.h"
 #include "base/plan/urloptions.h"
 #include "base/support/fileio.h"
+#include "base/support/oneline.h"
 #include "base/support/processcalls.h"
 #include "base/support/sha256.h"
 #include "base/support/text.h"
 
 #include <QDir>
+#include <QRegularExpression>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 
@@ -50,11 +52,11 @@ QByteArray pomXmlForDownloading(const QList<JarDownloadInfo> &jars)
                .toUtf8();
 }
 
-/// Runs Maven to download `jars` into `folder`. Returns an error if Maven is not installed, if it
-/// cannot reach its repository, if the folder cannot be written, or if `progress` has cancelled the
-/// download. Otherwise returns whether Maven exited successfully.
-Result<bool> runMaven(const QList<JarDownloadInfo> &jars, const QTemporaryDir &folder,
-                      const ProgressCallback &progress)
+/// Runs Maven to download `jars` into `folder`. Returns Maven's own reason if it has failed, which
+/// may be after some of the jars, or else an empty string. Fails if Maven is not installed, if the
+/// folder cannot be written, or if `progress` has cancelled the download.
+Result<QString> runMaven(const QList<JarDownloadInfo> &jars, const QTemporaryDir &folder,
+                         const ProgressCallback &progress)
 {
     const QString mavenExecutable = QStandardPaths::findExecutable(u"mvn"_s);
     if (mavenExecutable.isEmpty())
@@ -84,28 +86,33 @@ Result<bool> runMaven(const QList<JarDownloadInfo> &jars, const QTemporaryDir &f
     const ProcessCallResult maven =
         runProcessCall(call, [&] { return !progress(std::max(0, begunCount - 1)); });
     if (maven.hasSucceeded())
-        return true;
+        return QString();
     if (maven.reason == ProcessCallResult::Reason::Cancelled)
         return fail(Text::tr("stopped; nothing was changed"));
-    if (maven.output.contains("transfer failed"))
-        return fail(Text::tr("Maven cannot reach its repository; check the network"));
-    return false;
+    static const QRegularExpression errorLine(
+        uR"(^\[(?:ERROR|WARNING)\] (.*[Cc]ould not .*?)(?: -> \[Help.*)?$)"_s,
+        QRegularExpression::MultilineOption);
+    const QString output = QString::fromLocal8Bit(maven.output).trimmed();
+    const QString reason = errorLine.match(output).captured(1);
+    return Text::tr("Maven has failed: %1")
+        .arg(oneLine(reason.isEmpty()
+                         ? output.mid(std::max<qsizetype>(0, output.indexOf("[ERROR]"_L1)))
+                               .section(u'\n', 0, 0)
+                         : reason));
 }
 
 /// Verifies the jar that Maven has put into `folder`, stores it in jarDownloadFolder() and returns
 /// its path. `mavenResult` is the result of runMaven().
 Result<QString> storeDownloadedJar(const JarDownloadInfo &jar, const QTemporaryDir &folder,
-                                   const Result<bool> &mavenResult)
+                                   const Result<QString> &mavenResult)
 {
     if (!mavenResult) {
         const Error &error = mavenResult.error();
         return fail(error.message, error.file.isEmpty() ? QString(jar.name) : error.file);
     }
     const Result<QByteArray> bytes = readVerifiedJar(jar, folder.filePath(jar.name));
-    if (!bytes && !*mavenResult)
-        return fail(Text::tr("Maven failed. To see why, run: %1")
-                        .arg(u"mvn dependency:get -Dartifact="_s + jar.mavenCoordinates),
-                    jar.name);
+    if (!bytes && !mavenResult->isEmpty())
+        return fail(*mavenResult, jar.name);
     if (!bytes)
         return std::unexpected(bytes.error());
     QDir().mkpath(jarDownloadFolder());
@@ -238,9 +245,9 @@ QList<Result<QString>> downloadJars(const QList<JarDownloadInfo> &jars,
     const auto reportOverallProgress = [&](int count) {
         return progress(int(jars.size() - jarsToDownload.size()) + count);
     };
-    const Result<bool> mavenResult = jarsToDownload.isEmpty()
-                                         ? Result<bool>(true)
-                                         : runMaven(jarsToDownload, folder, reportOverallProgress);
+    const Result<QString> mavenResult =
+        jarsToDownload.isEmpty() ? Result<QString>()
+                                 : runMaven(jarsToDownload, folder, reportOverallProgress);
     const QStringList fileNamesToDownload = jarFileNames(jarsToDownload);
     QList<Result<QString>> paths;
     for (const JarDownloadInfo &jar : jars)

@@ -177,7 +177,12 @@ inline constexpr QLatin1StringView kDefaultZnodeParent{"/hbase"};
 
 struct EventStorePlan {
     EventStoreKind kind = EventStoreKind::HBase;
-    QString hbaseMaster; ///< The address of the HBase master as "host:port".
+    /// The HBase master as "host:port", or empty while it is unknown. The nodes find it, and the
+    /// servers of the next three lists, by themselves. The plan has them for the firewall rules.
+    QString hbaseMaster;
+    QStringList backupMasters;
+    QStringList regionServers;
+    QStringList dataNodes;
     /// The ZooKeeper servers, each as "host" or "host:port". zooKeeperServers() reads them.
     QStringList zookeeperQuorum;
     int zookeeperPort = 2181;

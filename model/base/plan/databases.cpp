@@ -2,6 +2,7 @@
 
 #include "base/plan/clustername.h"
 #include "base/plan/databaseurls.h"
+#include "base/support/sha256.h"
 #include "base/support/text.h"
 
 #include <QRegularExpression>
@@ -184,6 +185,22 @@ QString jdbcUrl(const ClusterPlan &plan, const Database &database)
     return url + (url.contains(u'?') ? u'&' : u'?') + u"currentSchema="_s + database.schema;
 }
 
+QString databaseLocation(const ClusterPlan &plan, const Database &database)
+{
+    const QString url = jdbcUrl(plan, database);
+    const DatabaseType *type = databaseTypeOfUrl(url);
+    const QString user = type != nullptr && type->usesUserSchemasAsDatabases
+                             ? effectiveDatabaseUser(plan, database).toUpper()
+                             : QString();
+    const std::optional<DatabaseUrl> parts = readJdbcUrl(url);
+    if (!parts)
+        return QStringList{url.section(u'?', 0, 0), database.schema, user}.join(u' ');
+    return QStringList{parts->host.toLower(), parts->port, parts->instance,
+                       parts->service,        parts->sid,  parts->database,
+                       parts->schema,         user}
+        .join(u' ');
+}
+
 QString jdbcUrl(const ClusterPlan &plan, const NodePlan &node)
 {
     return jdbcUrl(plan, localRegistryDatabase(plan, node));
@@ -332,9 +349,11 @@ QString suggestLocalDatabaseName(const ClusterPlan &plan, qsizetype nodeIndex)
         if (i != nodeIndex)
             takenDatabaseNames.append(plan.nodes[i].database);
     }
-    QString name = nameWithoutSuffix;
+    const auto fitted = [type = plan.connectionForDatabase(plan.databases.local).type](
+                            const QString &text) { return databaseNameThatFits(text, *type); };
+    QString name = fitted(nameWithoutSuffix);
     for (int number = 2; takenDatabaseNames.contains(name); ++number)
-        name = nameWithoutSuffix + u'_' + QString::number(number);
+        name = fitted(nameWithoutSuffix + u'_' + QString::number(number));
     return name;
 }
 
@@ -365,6 +384,17 @@ QString databaseNameInCluster(const QString &clusterName, const QString &name)
                                .join(u'_')
                                .left(kMaxPrefixLength);
     return prefix + u'_' + name;
+}
+
+QString databaseNameThatFits(const QString &name, const DatabaseType &type)
+{
+    constexpr qsizetype kChecksumLength = 4;
+    const qsizetype limit = type.usesUserSchemasAsDatabases ? type.nameLimits.userOfEveryVersion
+                                                            : type.nameLimits.database;
+    if (name.size() <= limit)
+        return name;
+    return name.left(limit - kChecksumLength - 1) + u'_' +
+           sha256HexDigest(name.toUtf8()).left(kChecksumLength);
 }
 
 void renameDefaultDatabases(ClusterPlan &plan, const QString &newClusterName)

@@ -116,6 +116,9 @@ Database localRegistryDatabase(const ClusterPlan &plan, const NodePlan &node);
 QString jdbcUrl(const ClusterPlan &plan, const Database &database);
 /// Returns the JDBC URL of the node's local registry.
 QString jdbcUrl(const ClusterPlan &plan, const NodePlan &node);
+/// Returns a text that is equal for two databases if their tables are in the same place. It is made
+/// from the JDBC URL that the nodes get, without its parameters, and on Oracle from the user.
+QString databaseLocation(const ClusterPlan &plan, const Database &database);
 /// Returns a copy of the plan that contains only the databases on the server of `connection`.
 /// Callers use it to handle one database server at a time.
 ///
@@ -184,6 +187,10 @@ QString statisticsDatasourceFile(const QString &product);
 /// Returns `name` with the cluster's name in front of it, such as "orders_userdb", so that two
 /// clusters on one server do not share a database. Returns `name` for a cluster without a name.
 QString databaseNameInCluster(const QString &clusterName, const QString &name);
+
+/// Returns `name`, or a shorter one if some versions of the server `type` would refuse it.
+/// Different names stay different, because the shorter one ends in a checksum.
+QString databaseNameThatFits(const QString &name, const DatabaseType &type);
 
 /// Gives the shared databases that still have their default names those for `newClusterName`.
 void renameDefaultDatabases(ClusterPlan &plan, const QString &newClusterName);

@@ -58,9 +58,13 @@ QString oracleClientCommand(const DatabaseConnection &connection, const QString 
         service.isEmpty() && !connection.url.isEmpty()
             ? connection.url.section(u'@', 1)
             : u"//%1:%2/%3"_s.arg(host.name, QString::number(host.port), service);
-    return u"sqlplus %1 @%2\n"_s.arg(
-        shellQuoted((user.isEmpty() ? u"system"_s : user) + u'@' + oracleConnectIdentifier),
-        script);
+    // WSO2's scripts neither stop at an error nor end SQL*Plus. databases.sh has a function for
+    // them.
+    if (!user.isEmpty())
+        return u"run_sqlplus %1 %2\n"_s.arg(shellQuoted(user + u'@' + oracleConnectIdentifier),
+                                            script);
+    return u"sqlplus -L %1 @%2\n"_s.arg(shellQuoted(u"system@"_s + oracleConnectIdentifier),
+                                        script);
 }
 
 QString sqlServerClientCommand(const DatabaseConnection &connection, const QString &database,
@@ -69,7 +73,12 @@ QString sqlServerClientCommand(const DatabaseConnection &connection, const QStri
     const HostAndPort host = hostsInFailoverOrder(connection).first();
     const QString portOrInstance = connection.instance.isEmpty() ? u',' + QString::number(host.port)
                                                                  : u'\\' + connection.instance;
-    return u"sqlcmd -b -S %1 -U %2 -d %3 -i %4\n"_s.arg(
+    // sqlcmd 18 verifies the server's certificate by default. It skips that if the nodes do too.
+    static const QRegularExpression unverified(
+        uR"(;\s*(encrypt=false|trustServerCertificate=true))"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    return u"sqlcmd -b %1-S %2 -U %3 -d %4 -i %5\n"_s.arg(
+        jdbcUrl(connection, database).contains(unverified) ? u"-C "_s : QString(),
         shellQuoted(host.name + portOrInstance), shellQuoted(connection.user),
         shellQuoted(database.isEmpty() ? u"master"_s : database), script);
 }
@@ -207,25 +216,44 @@ QString oracleCreationSql(const DatabaseConnection &connection, const QString &u
     const QString name = plainIdentifierPattern.match(user).hasMatch()
                              ? user
                              : quotedIdentifier(*connection.type, user.toUpper());
-    return u"ACCEPT das_password CHAR PROMPT 'Password of %1: ' HIDE\n"
-           "CREATE USER %2 IDENTIFIED BY \"&das_password\" QUOTA UNLIMITED ON USERS;\n"
+    return u"ACCEPT das_password CHAR PROMPT 'Password of %1, unless it exists: ' HIDE\n"
+           "DECLARE\n"
+           "    user_count NUMBER;\n"
+           "BEGIN\n"
+           "    SELECT COUNT(*) INTO user_count FROM all_users WHERE username = %3;\n"
+           "    IF user_count = 0 THEN\n"
+           "        EXECUTE IMMEDIATE q'[CREATE USER %2 IDENTIFIED BY \"&das_password\"\n"
+           "            DEFAULT TABLESPACE &das_tablespace QUOTA UNLIMITED ON &das_tablespace]';\n"
+           "    END IF;\n"
+           "END;\n"
+           "/\n"
            "GRANT CREATE SESSION, CREATE TABLE, CREATE SEQUENCE, CREATE TRIGGER TO %2;\n"_s.arg(
-               QString(user).remove(u'\''), name);
+               QString(user).remove(u'\''), name, quotedSqlString(user.toUpper()));
 }
 
-/// Returns the statements that create a SQL Server database. They enable snapshot isolation, so
-/// that the nodes can read without locks while other nodes write.
+/// Returns the statements that create a missing SQL Server database (facts: databases, sql server).
+/// They enable snapshot isolation, so that the nodes can read without locks while other nodes
+/// write. The login is found by its SID, because it is the user dbo of a database that it creates.
 QString sqlServerCreationSql(const DatabaseConnection &connection, const QString &database,
                              const QString & /*characterSet*/)
 {
     const QString name = quotedIdentifier(*connection.type, database);
     const QString user = quotedIdentifier(*connection.type, connection.user);
-    return u"IF DB_ID(%1) IS NULL CREATE DATABASE %2 COLLATE SQL_Latin1_General_CP1_CI_AS;\nGO\n"
-           "ALTER DATABASE %2 SET ALLOW_SNAPSHOT_ISOLATION ON;\n"
-           "ALTER DATABASE %2 SET READ_COMMITTED_SNAPSHOT ON WITH ROLLBACK IMMEDIATE;\nGO\n"
-           "USE %2;\nIF USER_ID(%3) IS NULL CREATE USER %4 FOR LOGIN %4;\n"
-           "ALTER ROLE db_owner ADD MEMBER %4;\nGO\n"_s.arg(quotedSqlString(database), name,
-                                                            quotedSqlString(connection.user), user);
+    return u"USE master;\n"
+           "IF DB_ID(N%1) IS NULL\n"
+           "BEGIN\n"
+           "    CREATE DATABASE %2 COLLATE Latin1_General_100_CI_AS_SC_UTF8;\n"
+           "    ALTER DATABASE %2 SET ALLOW_SNAPSHOT_ISOLATION ON;\n"
+           "    ALTER DATABASE %2 SET READ_COMMITTED_SNAPSHOT ON;\n"
+           "END\n"
+           "GO\n"
+           "USE %2;\n"
+           "IF NOT EXISTS (SELECT 1 FROM sys.database_principals WHERE sid = SUSER_SID(N%3))\n"
+           "BEGIN\n"
+           "    CREATE USER %4 FOR LOGIN %4;\n"
+           "    ALTER ROLE db_owner ADD MEMBER %4;\n"
+           "END\n"
+           "GO\n"_s.arg(quotedSqlString(database), name, quotedSqlString(connection.user), user);
 }
 
 constexpr StrictModeWorkaround kMySqlStrictModeWorkaround{
@@ -259,6 +287,7 @@ constexpr std::array kDatabaseTypes{
         "fallbackToSystemKeyStore=false"_L1,
         "SELECT 1"_L1,
         {u'`', u'`'},
+        {.database = 64, .user = 128, .userOfEveryVersion = 32},
         false,
         &kMySqlStrictModeWorkaround,
         "MYSQL_PWD"_L1,
@@ -289,6 +318,7 @@ constexpr std::array kDatabaseTypes{
                  ""_L1,
                  "SELECT 1; COMMIT"_L1,
                  {u'"', u'"'},
+                 {.database = 63, .user = 63, .userOfEveryVersion = 63},
                  false,
                  nullptr,
                  "PGPASSWORD"_L1,
@@ -305,34 +335,41 @@ constexpr std::array kDatabaseTypes{
                  true,
                  {},
                  "targetServerType=master&connectTimeout=3"_L1},
-    DatabaseType{"oracle"_L1,
-                 "Oracle"_L1,
-                 1521,
-                 "jdbc:oracle:"_L1,
-                 "oracle"_L1,
-                 "processes"_L1,
-                 "Oracle JDBC"_L1,
-                 "ojdbc[0-9]*(dms)?([-_]g)?"_L1,
-                 {"ojdbc8-19.3.0.0.jar"_L1, "com.oracle.ojdbc:ojdbc8:19.3.0.0"_L1,
-                  "a66d27a14f3adee484427cc4de008af85a5c3e78e2e3285a4dba1277332978a5"_L1,
-                  "https://www.oracle.com/database/technologies/appdev/jdbc-downloads.html"_L1},
-                 {"oracle.jdbc.OracleDriver"_L1, "oracle.jdbc.OracleDriver"_L1},
-                 ""_L1,
-                 "SELECT 1 FROM DUAL"_L1,
-                 {u'"', u'"'},
-                 true,
-                 nullptr,
-                 ""_L1,
-                 "-- One user (schema) for each purpose. SQL*Plus asks for the passwords.\n"
-                 "-- It would print them with each statement, unless VERIFY is off.\n"
-                 "SET VERIFY OFF\n"_L1,
-                 buildOracleUrl,
-                 readOracleUrl,
-                 oracleClientCommand,
-                 oracleCreationSql,
-                 nullptr,
-                 false,
-                 "ADDRESS_LIST"_L1},
+    DatabaseType{
+        "oracle"_L1,
+        "Oracle"_L1,
+        1521,
+        "jdbc:oracle:"_L1,
+        "oracle"_L1,
+        "processes"_L1,
+        "Oracle JDBC"_L1,
+        "ojdbc[0-9]*(dms)?([-_]g)?"_L1,
+        {"ojdbc8-19.3.0.0.jar"_L1, "com.oracle.ojdbc:ojdbc8:19.3.0.0"_L1,
+         "a66d27a14f3adee484427cc4de008af85a5c3e78e2e3285a4dba1277332978a5"_L1,
+         "https://www.oracle.com/database/technologies/appdev/jdbc-downloads.html"_L1},
+        {"oracle.jdbc.OracleDriver"_L1, "oracle.jdbc.OracleDriver"_L1},
+        ""_L1,
+        "SELECT 1 FROM DUAL"_L1,
+        {u'"', u'"'},
+        {.database = 128, .user = 128, .userOfEveryVersion = 30},
+        true,
+        nullptr,
+        ""_L1,
+        "-- One user (schema) for each purpose. SQL*Plus asks for the passwords.\n"
+        "-- Existing users keep their passwords and their tablespaces.\n"
+        "WHENEVER SQLERROR EXIT FAILURE\n"
+        "WHENEVER OSERROR EXIT FAILURE\n"
+        "-- SQL*Plus would print the passwords with each statement, unless VERIFY is off.\n"
+        "SET VERIFY OFF\n"
+        "-- The tablespace of new users.\n"
+        "DEFINE das_tablespace = USERS\n"_L1,
+        buildOracleUrl,
+        readOracleUrl,
+        oracleClientCommand,
+        oracleCreationSql,
+        nullptr,
+        false,
+        "ADDRESS_LIST"_L1},
     DatabaseType{
         "sqlserver"_L1,
         "SQL Server"_L1,
@@ -350,10 +387,15 @@ constexpr std::array kDatabaseTypes{
         "SendStringParametersAsUnicode=false;encrypt=false"_L1,
         "SELECT 1"_L1,
         {u'[', u']'},
+        {.database = 123, .user = 128, .userOfEveryVersion = 128},
         false,
         nullptr,
         "SQLCMDPASSWORD"_L1,
-        "-- Run this as an administrator, with sqlcmd -b. Existing logins keep their passwords.\n"_L1,
+        "-- Run this as an administrator, with sqlcmd. Existing logins keep their passwords, and\n"
+        "-- existing databases their settings. The collation for UTF-8 needs SQL Server 2019 or "
+        "later.\n"
+        "-- Before that, choose a case-insensitive one that has all letters of your users' names.\n"
+        ":ON ERROR EXIT\n"_L1,
         buildSqlServerUrl,
         readSqlServerUrl,
         sqlServerClientCommand,
@@ -428,6 +470,11 @@ QList<HostAndPort> hostsInFailoverOrder(const DatabaseConnection &connection)
     for (const QString &entry : effectiveHost(connection).split(u','))
         hosts.append(readHost(entry, connection.port));
     return hosts;
+}
+
+bool usesNamedInstance(const DatabaseConnection &connection)
+{
+    return connection.type->name == "sqlserver"_L1 && !connection.instance.isEmpty();
 }
 
 QString jdbcUrl(const DatabaseConnection &connection, const QString &database)

@@ -51,6 +51,9 @@ QString effectiveHost(const DatabaseConnection &connection);
 /// Returns the connection's hosts in failover order. The list always has at least one entry.
 QList<HostAndPort> hostsInFailoverOrder(const DatabaseConnection &connection);
 
+/// Returns true for a named instance of SQL Server, whose port the plan does not have.
+bool usesNamedInstance(const DatabaseConnection &connection);
+
 /// Describes how to create the tables on MySQL in strict mode. A workaround is needed because
 /// WSO2's older SQL scripts contain zero dates (0000-00-00), which strict mode rejects
 /// (facts: databases, mysql scripts).
@@ -86,6 +89,13 @@ inline constexpr JarDownloadInfo kConnectorJ8Jar{
     "e2a3b2fc726a1ac64e998585db86b30fa8bf3f706195b78bb77c5f99bf877bd9"_L1,
     "https://downloads.mysql.com/archives/c-j/"_L1};
 
+/// The most bytes that a server accepts in a name (facts: databases, lengths of names).
+struct NameLimits {
+    int database = 0;
+    int user = 0;
+    int userOfEveryVersion = 0; ///< Some versions of the server refuse a longer user name.
+};
+
 /// Describes one kind of database server, based on the vendor's manuals and the requirements of the
 /// WSO2 products. A new kind needs a row in databaseTypes(), a connection test and unit tests.
 struct DatabaseType {
@@ -118,6 +128,7 @@ struct DatabaseType {
     QLatin1StringView validationQuery;
     /// The opening and closing characters that quote an identifier in SQL.
     std::array<QChar, 2> identifierQuotes;
+    NameLimits nameLimits;
     /// True if the server separates data by user (schema) instead of by database, as Oracle does.
     bool usesUserSchemasAsDatabases;
     /// Describes how to create the tables on a MySQL server that rejects the date 0000-00-00

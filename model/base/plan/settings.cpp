@@ -264,23 +264,52 @@ constexpr Setting kRegistrySettings[]{
                                       "node has in its local registry.")},
 };
 
+constexpr const char *kFoundServersHelp =
+    QT_TRANSLATE_NOOP("das", "The connection test finds these servers. The firewall rules and the "
+                             "host check use them, and no file of the product.");
+
 constexpr Setting kEventStoreSettings[]{
     {.key = "kind"_L1,
      .accessor = kEnumKeywordAccessor<&EventStorePlan::kind, kEventStoreKeywords>,
      .scope = Cluster,
      .testedBy = kHadoopServices | ServiceId::Databases,
-     .meaning =
-         "where events are stored: `hbase` or `database`. The next six keys apply only to `hbase`",
+     .meaning = "where events are stored: `hbase` or `database`. The keys from here to "
+                "`dfsDataDir` apply only to `hbase`",
      .title = QT_TRANSLATE_NOOP("das", "Event store")},
     {.key = "hbaseMaster"_L1,
      .accessor = kStructMemberAccessor<&EventStorePlan::hbaseMaster>,
-     .presence = RequiredForHBaseOrSvn,
+     .presence = Optional,
      .scope = Cluster,
-     .testedBy = kHadoopServices,
-     .meaning = "`HOST:PORT` of the HBase master",
+     .testedBy = ServiceId::HBase,
+     .meaning = "`HOST:PORT` of the HBase master. `das-setup test --save` enters it, and the next "
+                "three keys",
      .label = QT_TRANSLATE_NOOP("das", "HBase ma&ster"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets hbase.master in analytics-datasources.xml: host and port of the master.")},
+    {.key = "backupMasters"_L1,
+     .accessor = kStructMemberAccessor<&EventStorePlan::backupMasters>,
+     .presence = OmittedIfDefault,
+     .scope = Hosts,
+     .testedBy = ServiceId::HBase,
+     .meaning = "list of the other HBase masters, each as `HOST:PORT`",
+     .label = QT_TRANSLATE_NOOP("das", "Backup masters"),
+     .help = kFoundServersHelp},
+    {.key = "regionServers"_L1,
+     .accessor = kStructMemberAccessor<&EventStorePlan::regionServers>,
+     .presence = OmittedIfDefault,
+     .scope = Hosts,
+     .testedBy = ServiceId::HBase,
+     .meaning = "list of HBase's region servers, each as `HOST:PORT`",
+     .label = QT_TRANSLATE_NOOP("das", "Region servers"),
+     .help = kFoundServersHelp},
+    {.key = "dataNodes"_L1,
+     .accessor = kStructMemberAccessor<&EventStorePlan::dataNodes>,
+     .presence = OmittedIfDefault,
+     .scope = Hosts,
+     .testedBy = ServiceId::Hdfs,
+     .meaning = "list of the DataNodes of HDFS, each as `HOST:PORT`, for DAS 3.0.0",
+     .label = QT_TRANSLATE_NOOP("das", "DataNodes"),
+     .help = kFoundServersHelp},
     {.key = "zookeeperQuorum"_L1,
      .accessor = kStructMemberAccessor<&EventStorePlan::zookeeperQuorum>,
      .presence = RequiredForHBaseOrSvn,
@@ -501,6 +530,7 @@ constexpr Setting kClusterSettings[]{
      .presence = OmittedIfDefault,
      .defaultValue = fixedDefaultText<kRecommendedTimeZone>,
      .scope = FilesIfSet,
+     .testedBy = ServiceId::Databases,
      .meaning =
          "[the time zone](later-changes.md#change-the-time-zone) of all servers and of "
          "Spark's executors, such as `Europe/Berlin`. The default is `UTC`. With `null`, all "

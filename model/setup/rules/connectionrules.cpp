@@ -1,6 +1,7 @@
 #include "base/pack/drivers.h"
 #include "base/plan/databases.h"
 #include "base/plan/databaseservers.h"
+#include "base/plan/planvalues.h"
 #include "base/plan/senturls.h"
 #include "base/plan/serverlists.h"
 #include "base/support/text.h"
@@ -23,17 +24,29 @@ struct ConnectionRuleContext {
     const RuleInput &input;
     const DatabaseConnection &connection;
     Issues &issues;
+    /// The plan key of the complete URL whose parameters `connection` has in place of its own.
+    QString urlKey = {};
 
     JarInfo driver() const { return input.jar(connection.driverJar); }
     void addIssue(QLatin1StringView settingKey, const QString &message, const QString &detail,
                   Fix fix) const
     {
-        issues.add(connectionPlanKey(connection, settingKey), message, detail, std::move(fix));
+        issues.add(urlKey.isEmpty() ? connectionPlanKey(connection, settingKey) : urlKey, message,
+                   detail, std::move(fix));
     }
     /// Returns an automatic correction that modifies this connection by calling `apply`. The
     /// correction does nothing if the connection has been removed from the plan.
     Fix fix(const QString &label, const std::function<void(DatabaseConnection &)> &apply) const
     {
+        if (!urlKey.isEmpty())
+            return {label, [key = urlKey, apply](ClusterPlan &plan) {
+                        const QString url =
+                            valueAt(plan, key).value_or(PlanValue()).value.toString();
+                        DatabaseConnection changed;
+                        changed.urlOptions = url.section(u'?', 1);
+                        apply(changed);
+                        setValueAt(plan, key, url.section(u'?', 0, 0) + u'?' + changed.urlOptions);
+                    }};
         return {label, [name = connection.name, apply](ClusterPlan &plan) {
                     for (DatabaseConnection &changed : plan.connections)
                         if (changed.name == name)
@@ -55,6 +68,26 @@ void checkEachMySqlConnection(const RuleInput &input, Issues &issues)
     for (const DatabaseConnection &connection : input.plan.connections)
         if (isMySql(*connection.type) && unsupportedJdbcScheme(input.plan, connection).isEmpty())
             check({input, connection, issues});
+}
+
+/// Runs `check` for each list of MySQL's or PostgreSQL's URL parameters that reaches a node: those
+/// of the complete URLs, and those of the connections. With `isOnlyForMySql`, it skips other
+/// servers.
+template <void (*check)(const ConnectionRuleContext &context), bool isOnlyForMySql = true>
+void checkEachParameterList(const RuleInput &input, Issues &issues)
+{
+    (isOnlyForMySql ? checkEachMySqlConnection<check> : checkEachConnection<check>)(input, issues);
+    QSet<QString> checkedKeys{QString()};
+    for (const WrittenUrl &written : input.urls) {
+        const DatabaseType *type = databaseTypeOfUrl(written.url);
+        if (checkedKeys.contains(written.urlKey) || type == nullptr ||
+            (isOnlyForMySql && !isMySql(*type)))
+            continue;
+        checkedKeys.insert(written.urlKey);
+        DatabaseConnection connection = input.plan.connectionForDatabase(written.database);
+        connection.urlOptions = written.url.section(u'?', 1);
+        check({input, connection, issues, written.urlKey});
+    }
 }
 
 /// Returns the plan's shared databases, such as the user database, that use the connection being
@@ -218,19 +251,6 @@ void checkSqlServerEncryption(const ConnectionRuleContext &context)
     context.addIssue("urlOptions"_L1,
                      Text::tr("%1 rejects self-signed certificates").arg(context.driver().name()),
                      {}, manualFix(Text::tr("Add encrypt=true or encrypt=false to the JDBC URL")));
-}
-
-void checkLoopbackDatabaseHost(const ConnectionRuleContext &context)
-{
-    QSet<QString> nodeAddresses;
-    for (const NodePlan &node : context.input.plan.nodes)
-        nodeAddresses.insert(node.ip.trimmed());
-    if (nodeAddresses.size() > 1 && isLoopback(readHost(context.connection.host).name))
-        context.addIssue(
-            "host"_L1, Text::tr("%1 is a different host on each node").arg(context.connection.host),
-            Text::tr("The nodes run on several hosts and share one %1 server.")
-                .arg(context.connection.type->title),
-            manualFix(Text::tr("Enter the server's address, as seen from the nodes")));
 }
 
 void checkDatabasePortRange(const RuleInput &input, Issues &issues)
@@ -405,7 +425,8 @@ void checkMariaDbDriverVersion(const ConnectionRuleContext &context)
 
 void checkMariaDbUrlOptions(const ConnectionRuleContext &context)
 {
-    if (!usesMariaDbDriver(context))
+    if (!usesMariaDbDriver(context) ||
+        (context.urlKey.isEmpty() && !context.connection.url.isEmpty()))
         return;
     const QStringList missingUrlParameters =
         missingMariaDbOptions(context.driver().version, context.connection.urlOptions);
@@ -466,7 +487,7 @@ void checkDeprecatedDriverClass(const ConnectionRuleContext &context)
 
 void checkDriverClassIsInJar(const ConnectionRuleContext &context)
 {
-    const auto &[input, connection, issues] = context;
+    const auto &[input, connection, issues, urlKey] = context;
     const QString name = driverClassForUrl(connection, connection.url).trimmed();
     for (const NodeDriver &driver : driversOfNodes(input.plan, *connection.type, input.packs)) {
         const JarInfo jar = input.jar(driver.path);
@@ -525,8 +546,6 @@ constexpr Rule kConnectionRules[] = {
      "databases, jdbc url", kBlocksAll},
     {"mysql.host.invalid", Severity::Error, checkEachConnection<checkInvalidDatabaseHost>,
      "databases, jdbc url", kBlocksAll},
-    {"mysql.host.loopback", Severity::Error, checkEachConnection<checkLoopbackDatabaseHost>,
-     "databases, jdbc url", kBlocksAll, IssueFlag::OnlyForStartedServers},
     {"database.host.unused", Severity::Warning, checkEachConnection<checkUnusedDatabaseHost>,
      "databases, jdbc url"},
     {"database.host.several", Severity::Error, checkEachConnection<checkIgnoredFailoverHosts>,
@@ -549,20 +568,20 @@ constexpr Rule kConnectionRules[] = {
      "databases, sign-in", kBlocksAll, IssueFlag::ExplainsOthers},
     {"mysql.url-options.leading", Severity::Error,
      checkEachConnection<checkUrlOptionsLeadingSeparator>, "databases, jdbc url", kBlocksAll},
-    {"mysql.url-options.escaped", Severity::Error, checkEachConnection<checkXmlEscapedUrlOptions>,
-     "databases, jdbc url", kBlocksAll},
+    {"mysql.url-options.escaped", Severity::Error,
+     checkEachParameterList<checkXmlEscapedUrlOptions, false>, "databases, jdbc url",
+     kBlocksWriting},
     {"mysql.url-options.malformed", Severity::Error,
-     checkEachMySqlConnection<checkMalformedUrlOptions>, "databases, jdbc url", kBlocksAll},
+     checkEachParameterList<checkMalformedUrlOptions>, "databases, jdbc url", kBlocksWriting},
     {"mysql.url-options.rewrite", Severity::Error,
-     checkEachMySqlConnection<checkRewriteBatchedStatements<false>>,
-     "databases, batched statements", kBlocksWriting},
+     checkEachParameterList<checkRewriteBatchedStatements<false>>, "databases, batched statements",
+     kBlocksWriting},
     {"mysql.url-options.rewrite-large", Severity::Warning,
-     checkEachMySqlConnection<checkRewriteBatchedStatements<true>>,
-     "databases, batched statements"},
+     checkEachParameterList<checkRewriteBatchedStatements<true>>, "databases, batched statements"},
     {"mysql.driver.mariadb", Severity::Error, checkEachMySqlConnection<checkMariaDbDriverVersion>,
      "databases, mariadb driver", kBlocksWriting},
     {"mysql.driver.mariadb-options", Severity::Warning,
-     checkEachMySqlConnection<checkMariaDbUrlOptions>, "databases, mariadb driver"},
+     checkEachParameterList<checkMariaDbUrlOptions>, "databases, mariadb driver"},
     {"database.driver-class.other", Severity::Error,
      checkEachConnection<checkDriverMatchesDatabaseType>, "databases, drivers", kBlocksAll},
     {"mysql.driver-class.unknown", Severity::Warning,

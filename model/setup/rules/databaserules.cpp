@@ -62,7 +62,7 @@ void checkInvalidDatabaseNames(const RuleInput &input, Issues &issues)
             continue;
         issues.add(database.planKeyOfDatabaseName(),
                    Text::tr("\"%1\" is not a valid database name").arg(name),
-                   Text::tr("Use at most 64 letters, digits, underscores, hyphens and $."),
+                   Text::tr("Use only letters, digits, underscores, hyphens and $."),
                    makeDefaultDatabaseNameFix(database));
     }
 }
@@ -87,31 +87,6 @@ void checkSharedDatabasesNotEmbedded(const RuleInput &input, Issues &issues)
                             plan.databases.*
                                 database.member = {.name = database.defaultDatabaseName};
                         }});
-}
-
-/// Reports one database that is used for two kinds of data, such as users and registry. Such a
-/// setup works, but WSO2's guides use separate databases (facts: databases, purposes).
-void checkDuplicateDatabaseNames(const RuleInput &input, Issues &issues)
-{
-    const QStringList names = sharedDatabaseNames(input.plan);
-    const auto sharedDatabaseAt = [](qsizetype index) -> const SharedDatabase & {
-        return sharedDatabases()[static_cast<size_t>(index)];
-    };
-    for (qsizetype j = 1; j < names.size(); ++j) {
-        const qsizetype i = names.indexOf(names[j]);
-        if (names[j].isEmpty() || i == j || !sharedDatabaseAt(j).isNeededBy(input.plan) ||
-            (input.plan.databases.*sharedDatabaseAt(i).member).schema !=
-                (input.plan.databases.*sharedDatabaseAt(j).member).schema ||
-            &input.plan.connectionForDatabase(input.plan.databases.*sharedDatabaseAt(i).member) !=
-                &input.plan.connectionForDatabase(input.plan.databases.*sharedDatabaseAt(j).member))
-            continue;
-        issues.add(sharedDatabaseAt(j).planKeyOfDatabaseName(),
-                   Text::tr("%1 and %2 use the same database, %3")
-                       .arg(Text::tr(sharedDatabaseAt(i).title),
-                            Text::tr(sharedDatabaseAt(j).title), names[j]),
-                   Text::tr("You cannot back up or move them separately."),
-                   manualFix(Text::tr("Use separate databases only for a new cluster")));
-    }
 }
 
 /// Reports users in the MySQL database of the statistics, which has the character set binary.
@@ -146,7 +121,9 @@ void checkMissingGeolocationDatabase(const RuleInput &input, Issues &issues)
             "It needs a shared database, which you fill as the troubleshooting guide describes."),
         {Text::tr("Add a geolocation database"), [&places](ClusterPlan &plan) {
              plan.databases.geolocation = {
-                 .name = databaseNameInCluster(plan.name, places.defaultDatabaseName)};
+                 .name = databaseNameThatFits(
+                     databaseNameInCluster(plan.name, places.defaultDatabaseName),
+                     *plan.connection().type)};
          }});
 }
 
@@ -175,7 +152,6 @@ constexpr Rule kDatabaseRules[] = {
      kBlocksAll},
     {"database.url.format", Severity::Error, checkMalformedJdbcUrls, "databases, jdbc url",
      kBlocksAll},
-    {"database.name.shared", Severity::Hint, checkDuplicateDatabaseNames, "databases, purposes"},
     {"database.statistics.users", Severity::Warning, checkUsersInStatisticsDatabase,
      "databases, shared databases"},
     {"database.geolocation.missing", Severity::Warning,

@@ -12,42 +12,10 @@ namespace das {
 
 namespace {
 
-/// Returns the default list of ZooKeeper servers, which is the host names in the plan's hosts
-/// table. If several names have the same IP address, only the first name is used.
-QStringList deriveZooKeeperQuorum(const ClusterPlan &plan)
-{
-    QStringList addresses;
-    QStringList quorum;
-    for (const HostEntry &host : plan.hosts) {
-        if (host.name.isEmpty() || addresses.contains(host.address))
-            continue;
-        if (!host.address.isEmpty())
-            addresses.append(host.address);
-        quorum.append(host.name);
-    }
-    return quorum;
-}
-
-/// Returns the first ZooKeeper host with the default port of every supported HBase (facts: event
-/// store, hbase). A master that has the older port 60000, as in WSO2's guide, keeps it.
-QString deriveHbaseMaster(const ClusterPlan &plan)
-{
-    const QString host = readHost(plan.eventStore.zookeeperQuorum.value(0)).name;
-    const bool hasOlderPort = plan.eventStore.hbaseMaster.endsWith(":60000"_L1);
-    return isHostName(host) ? host + (hasOlderPort ? u":60000"_s : u":16000"_s) : QString();
-}
-
-/// Returns the default HDFS URL, which is port 9000 on the HBase master's host. The URL is empty
-/// for products other than DAS 3.0.0, because they do not use HDFS (facts: event store, hdfs).
+/// Returns the URL of a nameservice for NameNodes with failover (facts: event store, hdfs).
 QString deriveHdfsUrl(const ClusterPlan &plan)
 {
-    if (!plan.eventStore.nameNodes.isEmpty())
-        return kDefaultNameserviceUrl;
-    const QString host = readHost(plan.eventStore.hbaseMaster).name;
-    const ProductProfile *profile = isHostName(host) ? profileById(plan.product) : nullptr;
-    return profile != nullptr && profile->traits.hasAnalyticsFileSystem
-               ? u"hdfs://%1:9000"_s.arg(host)
-               : QString();
+    return plan.eventStore.nameNodes.isEmpty() ? QString() : QString(kDefaultNameserviceUrl);
 }
 
 QString deriveSvnCommitNode(const ClusterPlan &plan)
@@ -75,15 +43,10 @@ QString deriveSparkSymbolicLink(const ClusterPlan &plan)
     return needsSparkLink(plan) ? QString(kDefaultSparkLinkPath) : QString();
 }
 
-/// Calls `visit` for each cluster-wide setting that has a computed default, such as the HDFS URL.
-/// `visit` receives an accessor for the setting and a function that computes its default. The
-/// settings are visited in dependency order, because one default may be computed from another
-/// setting.
+/// Calls `visit` for each cluster-wide setting that has a computed default, such as Spark's link.
+/// `visit` receives an accessor for the setting and a function that computes its default.
 void forEachDerivedClusterSetting(const auto &visit)
 {
-    visit([](auto &plan) -> auto & { return plan.eventStore.zookeeperQuorum; },
-          deriveZooKeeperQuorum);
-    visit([](auto &plan) -> auto & { return plan.eventStore.hbaseMaster; }, deriveHbaseMaster);
     visit([](auto &plan) -> auto & { return plan.eventStore.hdfs; }, deriveHdfsUrl);
     visit([](auto &plan) -> auto & { return plan.eventStore.innoDb; }, hasRecordStoreOnMySql);
     visit([](auto &plan) -> auto & { return plan.deploymentSync.autoCommitNodeId; },

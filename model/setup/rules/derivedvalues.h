@@ -2,8 +2,8 @@
 
 /// \file
 /// Computes default values for some plan settings from other settings, so that the user does not
-/// have to enter them. For example, the list of ZooKeeper servers comes from the table of host
-/// names. PlanSession updates these defaults after each change to the plan.
+/// have to enter them. For example, a node's host name comes from its
+/// ID. PlanSession updates these defaults after each change to the plan.
 #include "base/plan/clusterplan.h"
 
 #include <QStringList>

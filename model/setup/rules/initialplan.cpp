@@ -63,6 +63,8 @@ ClusterPlan createExamplePlan(Pattern pattern, const QString &productId)
     plan.source = sample.source;
     plan.connection().host = sample.connection().host;
     plan.hosts = sample.hosts;
+    plan.eventStore.zookeeperQuorum = sample.eventStore.zookeeperQuorum;
+    plan.eventStore.hdfs = sample.eventStore.hdfs;
     if (plan.deploymentSync.kind == DeploymentSyncKind::Svn) {
         plan.deploymentSync.url = sample.deploymentSync.url;
         plan.deploymentSync.user = sample.deploymentSync.user;

@@ -101,7 +101,7 @@ void checkInvalidNodeId(const ClusterPlan &plan, qsizetype index, Issues &issues
     issues.add(nodePlanKey(index, "id"_L1),
                id.isEmpty() ? Text::tr("The name of %1 is missing").arg(nodeLabel(plan, index))
                             : Text::tr("\"%1\" is not a valid node name").arg(id),
-               Text::tr("Use at most 64 letters, digits, dots, underscores and hyphens. Start "
+               Text::tr("Use only letters, digits, dots, underscores and hyphens. Start "
                         "with a letter or digit."),
                {Text::tr("Rename it to %1").arg(newId), renameNode});
 }
@@ -358,46 +358,8 @@ void checkInvalidLocalDatabaseName(const ClusterPlan &plan, qsizetype index, Iss
     if (!name.isEmpty() && !isValidDatabaseName(name.trimmed()))
         issues.add(nodePlanKey(index, "database"_L1),
                    Text::tr("\"%1\" is not a valid database name").arg(name),
-                   Text::tr("Use at most 64 letters, digits, underscores, hyphens and $."),
+                   Text::tr("Use only letters, digits, underscores, hyphens and $."),
                    makeSuggestedDatabaseNameFix(plan, index));
-}
-
-void checkDuplicateLocalDatabase(const ClusterPlan &plan, qsizetype index, Issues &issues)
-{
-    const qsizetype conflictingNodeIndex =
-        findEarlierConflictingNode(plan, index, [](const NodePlan &a, const NodePlan &b) {
-            return !b.database.isEmpty() && a.database == b.database &&
-                   a.databaseSchema == b.databaseSchema && a.databaseUrl == b.databaseUrl;
-        });
-    if (conflictingNodeIndex < 0)
-        return;
-    issues.add(nodePlanKey(index, "database"_L1),
-               Text::tr("%1 and %2 share the database %3")
-                   .arg(nodeLabel(plan, conflictingNodeIndex), nodeLabel(plan, index),
-                        plan.nodes[index].database),
-               Text::tr("Each node needs its own database for the local registry."),
-               makeSuggestedDatabaseNameFix(plan, index));
-}
-
-void checkLocalDatabaseNameClash(const ClusterPlan &plan, qsizetype index, Issues &issues)
-{
-    const QString name = plan.nodes[index].database;
-    const Database localRegistry = localRegistryDatabase(plan, plan.nodes[index]);
-    const auto sharesLocalRegistryDatabase = [&](const SharedDatabase &sharedDatabase) {
-        const Database &database = plan.databases.*sharedDatabase.member;
-        return database.name == name && database.schema == localRegistry.schema &&
-               database.url == localRegistry.url &&
-               &plan.connectionForDatabase(database) == &plan.connectionForDatabase(localRegistry);
-    };
-    // A standalone server has one database for its registry and its users by default.
-    if (isStandalone(plan) || name.isEmpty() ||
-        std::ranges::none_of(sharedDatabases(), sharesLocalRegistryDatabase))
-        return;
-    issues.add(nodePlanKey(index, "database"_L1),
-               Text::tr("%1 uses the shared database %2 for its local registry")
-                   .arg(nodeLabel(plan, index), name),
-               Text::tr("Its data would mix with the data that all nodes share."),
-               makeSuggestedDatabaseNameFix(plan, index));
 }
 
 void checkUnknownTemplateNode(const ClusterPlan &plan, qsizetype index, Issues &issues)
@@ -508,10 +470,6 @@ constexpr Rule kNodeRules[] = {
      "registry, local registry", kBlocksAll},
     {"node.database.invalid", Severity::Error, checkEachNode<checkInvalidLocalDatabaseName>,
      "databases, jdbc url", kBlocksAll},
-    {"node.database.shared", Severity::Error, checkEachNode<checkDuplicateLocalDatabase>,
-     "registry, local registry", kBlocksAll},
-    {"node.database.of-cluster", Severity::Error, checkEachNode<checkLocalDatabaseNameClash>,
-     "registry, local registry", kBlocksAll},
 };
 
 } // namespace

@@ -7,6 +7,7 @@
 #include "base/plan/planvalues.h"
 #include "base/profile/ports.h"
 #include "setup/rules/validate.h"
+#include "setup/rules/writtenurls.h"
 
 #include <span>
 
@@ -42,6 +43,7 @@ struct RuleInput {
     const PackInspectionResults &packs;
     QList<PlanValue> values;
     QList<PlanValue> invalidValues; ///< The numbers and paths that their Setting::form refuses.
+    QList<WrittenUrl> urls;         ///< The JDBC URLs that the nodes get.
 
     /// Returns what was found in the installation folder of `node`, or nullptr if it was not
     /// inspected.
@@ -107,6 +109,10 @@ std::span<const Rule> nodeRules();
 std::span<const Rule> portRules();
 /// Returns the rules about database servers, JDBC URLs and driver classes.
 std::span<const Rule> connectionRules();
+/// Returns the rules about addresses that work on this computer, but not on the nodes.
+std::span<const Rule> addressRules();
+/// Returns the rules about databases that are one and the same, and about the lengths of names.
+std::span<const Rule> databaseNameRules();
 std::span<const Rule> unusedKeyRules();
 /// Returns the validation rules about the names and locations of the databases that all nodes use.
 std::span<const Rule> databaseRules();

@@ -101,7 +101,7 @@ bool isEndpoint(QStringView text)
 
 bool isValidDatabaseName(QStringView name)
 {
-    static const QRegularExpression pattern(u"\\A[A-Za-z0-9_$-]{1,64}\\z"_s);
+    static const QRegularExpression pattern(u"\\A[A-Za-z0-9_$-]+\\z"_s);
     return name.contains(pattern);
 }
 

@@ -43,8 +43,8 @@ bool isLoopbackCluster(const ClusterPlan &plan);
 bool isHostName(QStringView text);
 /// Returns true if `text` has the form "host:port" with a valid host name and port.
 bool isEndpoint(QStringView text);
-/// Returns true if `name` is a database name that is safe in JDBC URLs and configuration files: at
-/// most 64 letters, digits, underscores, hyphens and dollar signs.
+/// Returns true if `name` is a database name that is safe in JDBC URLs and configuration files: it
+/// has only letters, digits, underscores, hyphens and dollar signs.
 bool isValidDatabaseName(QStringView name);
 /// Returns true if the product's event tables have ten VARCHAR(4000) columns, which exceed MySQL's
 /// row size limit in a multi-byte character set. This is the case for the analytics add-ons, such

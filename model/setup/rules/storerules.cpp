@@ -6,6 +6,7 @@
 #include "setup/rules/rules.h"
 #include "setup/rules/ruletools.h"
 
+#include <QDir>
 #include <QRegularExpression>
 #include <QUrl>
 
@@ -98,14 +99,27 @@ void checkZooKeeperPortRange(const RuleInput &input, Issues &issues)
         checkForms(input, issues);
 }
 
-void checkZnodeIsAbsolute(const RuleInput &input, Issues &issues)
+/// ZooKeeper refuses an empty or a relative part in a path, and HBase appends a slash to this one.
+void checkZnodePath(const RuleInput &input, Issues &issues)
 {
     const QString znode = input.plan.eventStore.znodeParent.trimmed();
-    if (usesHBase(input) && !znode.startsWith(u'/'))
-        issues.add(u"eventStore/znodeParent"_s, Text::tr("\"%1\" is not a full path").arg(znode),
-                   {}, absolutePathFix(znode, [](ClusterPlan &plan, const QString &path) {
-                       plan.eventStore.znodeParent = path;
-                   }));
+    const auto enter = [](ClusterPlan &plan, const QString &path) {
+        plan.eventStore.znodeParent = path;
+    };
+    if (!usesHBase(input))
+        return;
+    if (!znode.startsWith(u'/'))
+        return issues.add(u"eventStore/znodeParent"_s,
+                          Text::tr("\"%1\" is not a full path").arg(znode), {},
+                          absolutePathFix(znode, enter));
+    QString path = QDir::cleanPath(znode);
+    if (path == u"/"_s || path.startsWith("/.."_L1))
+        path = kDefaultZnodeParent;
+    if (path != znode)
+        issues.add(u"eventStore/znodeParent"_s,
+                   Text::tr("ZooKeeper refuses the path %1").arg(znode), {},
+                   {Text::tr("Use %1").arg(path),
+                    [enter, path](ClusterPlan &plan) { enter(plan, path); }});
 }
 
 void checkHBaseMasterFormat(const RuleInput &input, Issues &issues)
@@ -113,12 +127,10 @@ void checkHBaseMasterFormat(const RuleInput &input, Issues &issues)
     const QString master = input.plan.eventStore.hbaseMaster.trimmed();
     if (!usesHBase(input) || master.isEmpty() || isEndpoint(master))
         return;
-    Fix fix = manualFix(Text::tr("Enter host:port"));
-    if (isHostName(master))
-        fix = {Text::tr("Use %1").arg(master + u":16000"_s),
-               [master](ClusterPlan &plan) { plan.eventStore.hbaseMaster = master + u":16000"_s; }};
     issues.add(u"eventStore/hbaseMaster"_s,
-               Text::tr("\"%1\" does not have the form host:port").arg(master), {}, fix);
+               Text::tr("\"%1\" does not have the form host:port").arg(master), {},
+               {Text::tr("Remove the value"),
+                [](ClusterPlan &plan) { plan.eventStore.hbaseMaster.clear(); }});
 }
 
 /// Returns true if every node has or may have a customized analytics-config.xml. That file defines
@@ -143,15 +155,9 @@ void checkMissingHdfsUrl(const RuleInput &input, Issues &issues)
     if (!usesHdfs(input) || !hdfsFileSystemUrl(input.plan.eventStore).isEmpty() ||
         allNodesHaveEditedAnalyticsConfig(input))
         return;
-    Fix fix = manualFix(Text::tr("Enter hdfs://host:port of the NameNode"));
-    const QString host = readHost(input.plan.eventStore.hbaseMaster).name;
-    if (isHostName(host)) {
-        const QString url = u"hdfs://"_s + host + u":9000"_s;
-        fix = {Text::tr("Use %1").arg(url),
-               [url](ClusterPlan &plan) { plan.eventStore.hdfs = url; }};
-    }
     issues.add(u"eventStore/hdfs"_s, Text::tr("The HDFS address is missing"),
-               Text::tr("%1 stores its index files there.").arg(input.profile->title), fix);
+               Text::tr("%1 stores its index files there.").arg(input.profile->title),
+               manualFix(Text::tr("Enter hdfs://host:port of the NameNode")));
 }
 
 void checkHdfsUrlFormat(const RuleInput &input, Issues &issues)
@@ -169,14 +175,28 @@ void checkHdfsUrlFormat(const RuleInput &input, Issues &issues)
                Text::tr("\"%1\" does not have the form hdfs://host:port").arg(hdfsUrl), {}, fix);
 }
 
-void checkNameNodeFormat(const RuleInput &input, Issues &issues)
+void checkFormatOfServers(const RuleInput &input, const QString &key, const QStringList &servers,
+                          Issues &issues)
 {
-    for (const QString &nameNode : input.plan.eventStore.nameNodes) {
-        if (usesHBase(input) && !isEndpoint(nameNode.trimmed()))
-            issues.add(u"eventStore/nameNodes"_s,
-                       Text::tr("\"%1\" does not have the form host:port").arg(nameNode), {},
+    for (const QString &server : servers) {
+        if (usesHBase(input) && !isEndpoint(server.trimmed()))
+            issues.add(u"eventStore/"_s + key,
+                       Text::tr("\"%1\" does not have the form host:port").arg(server), {},
                        manualFix(Text::tr("Enter host:port")));
     }
+}
+
+void checkNameNodeFormat(const RuleInput &input, Issues &issues)
+{
+    checkFormatOfServers(input, u"nameNodes"_s, input.plan.eventStore.nameNodes, issues);
+}
+
+void checkFoundServerFormat(const RuleInput &input, Issues &issues)
+{
+    const EventStorePlan &store = input.plan.eventStore;
+    checkFormatOfServers(input, u"backupMasters"_s, store.backupMasters, issues);
+    checkFormatOfServers(input, u"regionServers"_s, store.regionServers, issues);
+    checkFormatOfServers(input, u"dataNodes"_s, store.dataNodes, issues);
 }
 
 void checkSingleNameNode(const RuleInput &input, Issues &issues)
@@ -239,7 +259,7 @@ void checkUnlistedHadoopHostNames(const RuleInput &input, Issues &issues)
     for (const HostEntry &host : input.plan.hosts)
         listedOrReportedHosts.insert(host.name, host.address);
     const auto reportMissingHostsEntry = [&](const QString &name, const QString &instruction) {
-        if (name.isEmpty() || name.contains(u'.') || !isHostName(name) ||
+        if (name.isEmpty() || name.contains(u'.') || !isHostName(name) || isLoopback(name) ||
             listedOrReportedHosts.contains(name))
             return;
         listedOrReportedHosts.insert(name, {}); // Report each host name only once.
@@ -249,7 +269,9 @@ void checkUnlistedHadoopHostNames(const RuleInput &input, Issues &issues)
             manualFix(instruction));
     };
     const QString missingHostAdvice = Text::tr("Add it under Host names, or to DNS");
-    reportMissingHostsEntry(readHost(store.hbaseMaster).name, missingHostAdvice);
+    for (const QString &server :
+         QStringList{store.hbaseMaster} + store.backupMasters + store.regionServers)
+        reportMissingHostsEntry(readHost(server).name, missingHostAdvice);
     for (const HostAndPort &server : zooKeeperServers(store))
         reportMissingHostsEntry(server.name, missingHostAdvice);
     for (const QUrl &nameNode : usesHdfs(input) ? nameNodeUrls(store) : QList<QUrl>())
@@ -378,10 +400,12 @@ constexpr Rule kEventStoreRules[] = {
     {"hbase.quorum.even", Severity::Hint, checkZooKeeperCountIsOdd, "event store, hbase"},
     {"hbase.zookeeper-port.range", Severity::Error, checkZooKeeperPortRange, "event store, hbase",
      kBlocksAll},
-    {"hbase.znode.not-absolute", Severity::Error, checkZnodeIsAbsolute, "event store, hbase",
+    {"hbase.znode.not-absolute", Severity::Error, checkZnodePath, "event store, hbase",
      kBlocksWriting},
     {"hbase.master.format", Severity::Error, checkHBaseMasterFormat, "event store, hbase",
      kBlocksAll},
+    {"hbase.servers.format", Severity::Error, checkFoundServerFormat, "event store, hbase",
+     kBlocksWriting},
     {"hdfs.missing", Severity::Error, checkMissingHdfsUrl, "event store, hdfs", kBlocksAll},
     {"hdfs.format", Severity::Error, checkHdfsUrlFormat, "event store, hdfs", kBlocksAll},
     {"hdfs.name-nodes.format", Severity::Error, checkNameNodeFormat, "event store, hdfs",

@@ -27,8 +27,9 @@ QStringList keysUnusedByPlan(const ClusterPlan &plan)
     if (plan.eventStore.kind == EventStoreKind::HBase)
         keys.append(u"databases/eventStore/"_s);
     else
-        keys +=
-            {u"eventStore/hbaseMaster"_s, u"eventStore/zookeeper"_s, u"eventStore/znodeParent"_s};
+        keys += {u"eventStore/hbaseMaster"_s,   u"eventStore/backupMasters"_s,
+                 u"eventStore/regionServers"_s, u"eventStore/dataNodes"_s,
+                 u"eventStore/zookeeper"_s,     u"eventStore/znodeParent"_s};
     if (plan.deploymentSync.kind == DeploymentSyncKind::None)
         keys.append(u"deploymentSync/"_s);
     bool hasMySql = false;
