@@ -34,7 +34,7 @@ java8() (
 
 # Runs the real-server scenarios that the step "cluster" does not cover.
 more_clusters() {
-    for scenario in seven pair full-stop zips seven-one-folder keys encrypted rebuilt imported-pair first-hour sandbox administrator states-pair states-seven; do
+    for scenario in seven pair full-stop zips seven-one-folder keys encrypted rebuilt imported-pair first-hour sandbox administrator states-pair states-seven found-hadoop hbase-pair; do
         sh packaging/testcluster.sh "$scenario"
     done
 }
@@ -98,11 +98,11 @@ hostile() { sh packaging/tryreadme.sh trixie root hostile; }
 # Builds the tests that packaging/test.sh leaves out.
 all_tests() { build_with release all; }
 
-# Downloads the JDBC drivers that tst_jdbcdrivers and the simulated hosts run, and names their folder.
+# Downloads the JDBC drivers that tst_jdbcdrivers, tst_vendordrivers and the simulated hosts run, and names their folder.
 download_drivers() {
     export DAS_SETUP_DRIVERS="$PWD/build/drivers"
     for driver in mysql:mysql-connector-java:5.1.49 mysql:mysql-connector-java:8.0.17 com.mysql:mysql-connector-j:8.0.33 \
-        org.mariadb.jdbc:mariadb-java-client:2.7.12; do
+        org.mariadb.jdbc:mariadb-java-client:2.7.12 com.oracle.ojdbc:ojdbc8:19.3.0.0 com.microsoft.sqlserver:mssql-jdbc:12.10.1.jre8; do
         mvn -B -q org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy -Dartifact="$driver" -DoutputDirectory="$DAS_SETUP_DRIVERS"
     done
 }

@@ -904,10 +904,6 @@
         <translation>HBase %1</translation>
     </message>
     <message>
-        <source>%1 is %2 on this computer, but %3 in the plan</source>
-        <translation>عنوان %1 هو %2 على هذا الحاسوب، لكنه %3 في الخطة</translation>
-    </message>
-    <message>
         <source>HBase uses host names that this computer cannot resolve: %1</source>
         <translation>يستخدم HBase أسماء مضيفات يتعذر على هذا الحاسوب حلّها: %1</translation>
     </message>
@@ -998,10 +994,6 @@
     <message>
         <source>%1 requires Kerberos</source>
         <translation>يتطلب %1 استخدام Kerberos</translation>
-    </message>
-    <message>
-        <source>DAS does not support it. Use a cluster whose hadoop.security.authentication is simple</source>
-        <translation>لا يدعمه DAS. استخدم عنقودًا تكون فيه قيمة hadoop.security.authentication هي simple</translation>
     </message>
     <message>
         <source>%1 is a Hadoop server, but not a NameNode</source>
@@ -1712,10 +1704,6 @@
         <translation>الساعة</translation>
     </message>
     <message>
-        <source>The user can commit. The test committed nothing</source>
-        <translation>يستطيع المستخدم الإيداع. لم يودع الاختبار شيئًا</translation>
-    </message>
-    <message>
         <source>Not tested: the time was up</source>
         <translation>لم يُختبر: انتهت المهلة</translation>
     </message>
@@ -2216,10 +2204,6 @@
         <translation>&quot;%1&quot; ليس اسم قاعدة بيانات صالحًا</translation>
     </message>
     <message>
-        <source>Use at most 64 letters, digits, underscores, hyphens and $.</source>
-        <translation>استخدم ما لا يزيد على 64 من الأحرف والأرقام والشرطات السفلية والواصلات والرمز $.</translation>
-    </message>
-    <message>
         <source>%1 and %2 use the same database, %3</source>
         <translation>يستخدم %1 و%2 قاعدة البيانات نفسها، %3</translation>
     </message>
@@ -2342,10 +2326,6 @@
     <message>
         <source>&quot;%1&quot; is not a valid node name</source>
         <translation>&quot;%1&quot; ليس اسم عقدة صالحًا</translation>
-    </message>
-    <message>
-        <source>Use at most 64 letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
-        <translation>استخدم ما لا يزيد على 64 من الأحرف والأرقام والنقاط والشرطات السفلية والواصلات. ابدأ بحرف أو رقم.</translation>
     </message>
     <message>
         <source>Rename it to %1</source>
@@ -3759,10 +3739,6 @@
         <translation>راجع سجلات HBase</translation>
     </message>
     <message>
-        <source>DAS does not support Kerberos for HBase</source>
-        <translation>لا يدعم DAS استخدام Kerberos مع HBase</translation>
-    </message>
-    <message>
         <source>%1 is not ready yet: %2</source>
         <translation>%1 غير جاهز بعد: %2</translation>
     </message>
@@ -3795,10 +3771,6 @@
         <translation>يتطلب HBase استخدام Kerberos</translation>
     </message>
     <message>
-        <source>DAS does not support it. Use an HBase whose hbase.security.authentication is simple</source>
-        <translation>لا يدعمه DAS. استخدم HBase تكون فيه قيمة hbase.security.authentication هي simple</translation>
-    </message>
-    <message>
         <source>not the address of a server of HBase</source>
         <translation>ليس عنوان خادم HBase</translation>
     </message>
@@ -3813,14 +3785,6 @@
     <message>
         <source>Only %1 can write to %2, where DAS stores its indexes</source>
         <translation>لا يستطيع إلا %1 الكتابة في %2، حيث يخزّن DAS فهارسه</translation>
-    </message>
-    <message>
-        <source>Run DAS as %1 on every node, or with HADOOP_USER_NAME=%1</source>
-        <translation>شغّل DAS بصفة %1 على كل عقدة، أو مع HADOOP_USER_NAME=%1</translation>
-    </message>
-    <message>
-        <source>As %1, with the user who runs DAS on every node: hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</source>
-        <translation>نفّذ بصفة %1، مع اسم المستخدم الذي يشغّل DAS على كل عقدة: hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</translation>
     </message>
     <message>
         <source>Not tested: the NameNode&apos;s web pages do not list them</source>
@@ -4185,10 +4149,6 @@
     <message>
         <source>The %1 host is missing</source>
         <translation>مضيف %1 مفقود</translation>
-    </message>
-    <message>
-        <source>The nodes run on several hosts and share one %1 server.</source>
-        <translation>تعمل العقد على عدة مضيفات وتتشارك خادم %1 واحدًا.</translation>
     </message>
     <message>
         <source>The %1 user is missing</source>
@@ -4818,10 +4778,6 @@
     <message>
         <source>The download has a wrong checksum</source>
         <translation>المجموع الاختباري للملف المنزَّل خاطئ</translation>
-    </message>
-    <message>
-        <source>Maven failed. To see why, run: %1</source>
-        <translation>فشل Maven. لمعرفة السبب، شغّل: %1</translation>
     </message>
     <message>
         <source>Publishers</source>
@@ -6555,10 +6511,6 @@
         <translation>maxActive (%1)</translation>
     </message>
     <message>
-        <source>Maven cannot reach its repository; check the network</source>
-        <translation>يتعذر على Maven الوصول إلى مستودعه؛ تحقق من الشبكة</translation>
-    </message>
-    <message>
         <source>Unpacking was cancelled</source>
         <translation>أُلغي فك الضغط</translation>
     </message>
@@ -7463,10 +7415,6 @@
     <message>
         <source>Add prepareThreshold=0</source>
         <translation>إضافة prepareThreshold=0</translation>
-    </message>
-    <message>
-        <source>Correct the address under Host names, or in /etc/hosts on this computer</source>
-        <translation>صحّح العنوان ضمن أسماء المضيفات، أو في /etc/hosts على هذا الحاسوب</translation>
     </message>
     <message>
         <source>Add ignore_startup_parameters = extra_float_digits to pgbouncer.ini</source>
@@ -13883,10 +13831,6 @@
         <translation>لا تذكر الملفات نصاب ZooKeeper ولا HDFS. اطلب hbase-site.xml و core-site.xml و hdfs-site.xml.</translation>
     </message>
     <message>
-        <source>The files ask for Kerberos, which DAS does not support. The nodes cannot use this cluster.</source>
-        <translation>تطلب الملفات Kerberos الذي لا يدعمه DAS. لا يمكن للعقد استخدام هذا العنقود.</translation>
-    </message>
-    <message>
         <source>The files include %1, which was not read.</source>
         <translation>تضمّن الملفات %1 الذي لم يُقرأ.</translation>
     </message>
@@ -14059,16 +14003,212 @@
         <translation>أُخذ: %1</translation>
     </message>
     <message>
-        <source>Its key in the plan is %1</source>
-        <translation>مفتاحه في الخطة هو %1</translation>
-    </message>
-    <message>
         <source>The active master is %1, but the plan has %2</source>
         <translation>الخادم الرئيسي النشط هو %1، لكن الخطة تذكر %2</translation>
     </message>
     <message>
-        <source>Enter the active master, so that the firewall rules let the nodes reach it</source>
-        <translation>أدخل الخادم الرئيسي النشط حتى تسمح قواعد جدار الحماية للعقد بالوصول إليه</translation>
+        <source>To enter the found values into the empty keys of the plan, repeat the command with --save.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To use a found value, enter it under its key in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enters what the tests find, such as the servers of HBase, into the empty keys of a plan without bundles or a deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Maven has failed: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection test finds these servers. The firewall rules and the host check use them, and no file of the product.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Backup masters</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The servers were restarted once, because they had created the same tables in HBase at the same time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Master not known yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files ask for Kerberos, which DAS Setup does not set up or test.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes run on several hosts and must share this server.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the IP address, or a name without an underscore</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The client of HDFS refuses the underscore in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has the host name %2, which leads to %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That is its address under Host names. A name can have only one address.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write {database} in place of the name in the URL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The name %1 is too long for some versions of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The name %1 is too long for %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The limit is %1 characters.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a shorter name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use only letters, digits, underscores, hyphens and $.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use only letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ZooKeeper refuses the path %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the driver finds the port of a named instance</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the name of the instance, and that SQL Server Browser responds at the UDP port 1434</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These databases are missing, or closed to this user: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An administrator must create them with SQL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan lacks these servers: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The firewall rules come from the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter in the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Require TLS</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The driver has used TLS, but would also connect without it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>User who runs the servers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation type="unfinished">%1: %2. {1:?}</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not set up or test Kerberos</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>DAS is known to work with HBase 1.1.2 to 2.6</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>DAS is known to work with Hadoop 2.6.0 to 3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Every user can write to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>As the superuser of HDFS, give the folder to the user who runs the servers: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The ZooKeeper server %1 is read-only, because it has no quorum</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone of the nodes&apos; hosts was not tried</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password has expired. Ask the database administrator for a new one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the service name or the SID. `lsnrctl services` lists them on the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install tzdata-legacy on the database server, or give the nodes a time zone with a current name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These names lead to a loopback address on this computer: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A node on another host cannot reach a server that listens only there. Give that host its real address in its own /etc/hosts, and under Host names</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These names come from the hosts file of this computer: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes do not have that file, so the plan needs the addresses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user may commit. The repository&apos;s hooks were not tried</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Region server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart all nodes together, before publishers connect</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The events of %1 are not stored, because two nodes have created its table at the same time</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -14801,6 +14941,18 @@ before: %2</source>
     <message>
         <source>Create tables</source>
         <translation>إنشاء الجداول</translation>
+    </message>
+    <message>
+        <source>Found, and entered in the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation type="unfinished">تراجع</translation>
+    </message>
+    <message>
+        <source>Found by the test</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15616,12 +15768,16 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>ملفات site وأرشيفاتها (*.xml *.zip *.tar.gz *.tgz)</translation>
     </message>
     <message>
-        <source>ZooKeeper port and path, HBase master, host names</source>
-        <translation>منفذ ZooKeeper ومساره، وخادم HBase الرئيسي، وأسماء المضيفين</translation>
-    </message>
-    <message>
         <source>optional: %1</source>
         <translation>اختياري: %1</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port and path, Hadoop&apos;s servers, host names</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>found by the test</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15770,6 +15926,17 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>change of %1</source>
         <translation>تغيير %1</translation>
+    </message>
+</context>
+<context>
+    <name>das::FoundValueEntry</name>
+    <message>
+        <source>removal of the found values</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>found values</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -19060,6 +19227,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster/closeEventPorts in the plan</source>
         <translation>لن يغلق %1 منافذ الأحداث أثناء بدء الخادم بعد الآن: للإبقاء على ذلك اضبط cluster/closeEventPorts في الخطة</translation>
+    </message>
+    <message>
+        <source>%1:%2 does not respond (%3): check the firewall, or test the connection to update the plan</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

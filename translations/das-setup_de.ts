@@ -904,10 +904,6 @@
         <translation>HBase %1</translation>
     </message>
     <message>
-        <source>%1 is %2 on this computer, but %3 in the plan</source>
-        <translation>%1 ist auf diesem Computer %2, im Plan aber %3</translation>
-    </message>
-    <message>
         <source>HBase uses host names that this computer cannot resolve: %1</source>
         <translation>HBase verwendet Hostnamen, die dieser Computer nicht auflösen kann: %1</translation>
     </message>
@@ -998,10 +994,6 @@
     <message>
         <source>%1 requires Kerberos</source>
         <translation>%1 erfordert Kerberos</translation>
-    </message>
-    <message>
-        <source>DAS does not support it. Use a cluster whose hadoop.security.authentication is simple</source>
-        <translation>DAS unterstützt dies nicht. Verwenden Sie einen Cluster, bei dem hadoop.security.authentication auf simple steht</translation>
     </message>
     <message>
         <source>%1 is a Hadoop server, but not a NameNode</source>
@@ -1712,10 +1704,6 @@
         <translation>Uhrzeit</translation>
     </message>
     <message>
-        <source>The user can commit. The test committed nothing</source>
-        <translation>Der Benutzer kann committen. Der Test hat nichts committet</translation>
-    </message>
-    <message>
         <source>Not tested: the time was up</source>
         <translation>Nicht getestet: Die Zeit war abgelaufen</translation>
     </message>
@@ -2216,10 +2204,6 @@
         <translation>„%1“ ist kein gültiger Datenbankname</translation>
     </message>
     <message>
-        <source>Use at most 64 letters, digits, underscores, hyphens and $.</source>
-        <translation>Verwenden Sie höchstens 64 Buchstaben, Ziffern, Unterstriche, Bindestriche und $.</translation>
-    </message>
-    <message>
         <source>%1 and %2 use the same database, %3</source>
         <translation>%1 und %2 verwenden dieselbe Datenbank, %3</translation>
     </message>
@@ -2342,10 +2326,6 @@
     <message>
         <source>&quot;%1&quot; is not a valid node name</source>
         <translation>„%1“ ist kein gültiger Knotenname</translation>
-    </message>
-    <message>
-        <source>Use at most 64 letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
-        <translation>Verwenden Sie höchstens 64 Buchstaben, Ziffern, Punkte, Unterstriche und Bindestriche. Beginnen Sie mit einem Buchstaben oder einer Ziffer.</translation>
     </message>
     <message>
         <source>Rename it to %1</source>
@@ -3755,10 +3735,6 @@
         <translation>Prüfen Sie die HBase-Logs</translation>
     </message>
     <message>
-        <source>DAS does not support Kerberos for HBase</source>
-        <translation>DAS unterstützt Kerberos für HBase nicht</translation>
-    </message>
-    <message>
         <source>%1 is not ready yet: %2</source>
         <translation>%1 ist noch nicht bereit: %2</translation>
     </message>
@@ -3791,10 +3767,6 @@
         <translation>HBase erfordert Kerberos</translation>
     </message>
     <message>
-        <source>DAS does not support it. Use an HBase whose hbase.security.authentication is simple</source>
-        <translation>DAS unterstützt dies nicht. Verwenden Sie ein HBase, bei dem hbase.security.authentication auf simple steht</translation>
-    </message>
-    <message>
         <source>not the address of a server of HBase</source>
         <translation>nicht die Adresse eines HBase-Servers</translation>
     </message>
@@ -3809,14 +3781,6 @@
     <message>
         <source>Only %1 can write to %2, where DAS stores its indexes</source>
         <translation>Nur %1 kann in %2 schreiben, wo DAS seine Indizes speichert</translation>
-    </message>
-    <message>
-        <source>Run DAS as %1 on every node, or with HADOOP_USER_NAME=%1</source>
-        <translation>Führen Sie DAS auf jedem Knoten als %1 oder mit HADOOP_USER_NAME=%1 aus</translation>
-    </message>
-    <message>
-        <source>As %1, with the user who runs DAS on every node: hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</source>
-        <translation>Als %1, mit dem Benutzer, der DAS auf jedem Knoten ausführt: hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</translation>
     </message>
     <message>
         <source>Not tested: the NameNode&apos;s web pages do not list them</source>
@@ -4181,10 +4145,6 @@
     <message>
         <source>The %1 host is missing</source>
         <translation>Der %1-Host fehlt</translation>
-    </message>
-    <message>
-        <source>The nodes run on several hosts and share one %1 server.</source>
-        <translation>Die Knoten laufen auf mehreren Hosts und nutzen gemeinsam einen %1-Server.</translation>
     </message>
     <message>
         <source>The %1 user is missing</source>
@@ -4802,10 +4762,6 @@
     <message>
         <source>The download has a wrong checksum</source>
         <translation>Der Download hat eine falsche Prüfsumme</translation>
-    </message>
-    <message>
-        <source>Maven failed. To see why, run: %1</source>
-        <translation>Maven ist fehlgeschlagen. Um die Ursache zu sehen, führen Sie dies aus: %1</translation>
     </message>
     <message>
         <source>Publishers</source>
@@ -6503,10 +6459,6 @@
         <translation>maxActive (%1)</translation>
     </message>
     <message>
-        <source>Maven cannot reach its repository; check the network</source>
-        <translation>Maven erreicht sein Repository nicht; prüfen Sie das Netzwerk</translation>
-    </message>
-    <message>
         <source>Unpacking was cancelled</source>
         <translation>Das Entpacken wurde abgebrochen</translation>
     </message>
@@ -7399,10 +7351,6 @@
     <message>
         <source>Add prepareThreshold=0</source>
         <translation>prepareThreshold=0 hinzufügen</translation>
-    </message>
-    <message>
-        <source>Correct the address under Host names, or in /etc/hosts on this computer</source>
-        <translation>Korrigieren Sie die Adresse unter „Hostnamen“ oder in /etc/hosts auf diesem Computer</translation>
     </message>
     <message>
         <source>Add ignore_startup_parameters = extra_float_digits to pgbouncer.ini</source>
@@ -13691,10 +13639,6 @@
         <translation>Die Dateien nennen weder ein ZooKeeper-Quorum noch ein HDFS. Bitten Sie um hbase-site.xml, core-site.xml und hdfs-site.xml.</translation>
     </message>
     <message>
-        <source>The files ask for Kerberos, which DAS does not support. The nodes cannot use this cluster.</source>
-        <translation>Die Dateien verlangen Kerberos, das DAS nicht unterstützt. Die Knoten können diesen Cluster nicht verwenden.</translation>
-    </message>
-    <message>
         <source>The files include %1, which was not read.</source>
         <translation>Die Dateien binden %1 ein, was nicht gelesen wurde.</translation>
     </message>
@@ -13851,16 +13795,212 @@
         <translation>Übernommen: %1</translation>
     </message>
     <message>
-        <source>Its key in the plan is %1</source>
-        <translation>Sein Schlüssel im Plan ist %1</translation>
-    </message>
-    <message>
         <source>The active master is %1, but the plan has %2</source>
         <translation>Der aktive Master ist %1, aber im Plan steht %2</translation>
     </message>
     <message>
-        <source>Enter the active master, so that the firewall rules let the nodes reach it</source>
-        <translation>Tragen Sie den aktiven Master ein, damit die Firewall-Regeln die Knoten zu ihm durchlassen</translation>
+        <source>To enter the found values into the empty keys of the plan, repeat the command with --save.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To use a found value, enter it under its key in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enters what the tests find, such as the servers of HBase, into the empty keys of a plan without bundles or a deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Maven has failed: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection test finds these servers. The firewall rules and the host check use them, and no file of the product.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Backup masters</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The servers were restarted once, because they had created the same tables in HBase at the same time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Master not known yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files ask for Kerberos, which DAS Setup does not set up or test.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes run on several hosts and must share this server.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the IP address, or a name without an underscore</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The client of HDFS refuses the underscore in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has the host name %2, which leads to %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That is its address under Host names. A name can have only one address.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write {database} in place of the name in the URL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The name %1 is too long for some versions of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The name %1 is too long for %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The limit is %1 characters.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a shorter name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use only letters, digits, underscores, hyphens and $.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use only letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ZooKeeper refuses the path %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the driver finds the port of a named instance</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the name of the instance, and that SQL Server Browser responds at the UDP port 1434</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These databases are missing, or closed to this user: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An administrator must create them with SQL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan lacks these servers: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The firewall rules come from the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter in the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Require TLS</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The driver has used TLS, but would also connect without it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>User who runs the servers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation type="unfinished">%1: %2. {1:?}</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not set up or test Kerberos</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>DAS is known to work with HBase 1.1.2 to 2.6</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>DAS is known to work with Hadoop 2.6.0 to 3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Every user can write to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>As the superuser of HDFS, give the folder to the user who runs the servers: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The ZooKeeper server %1 is read-only, because it has no quorum</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone of the nodes&apos; hosts was not tried</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password has expired. Ask the database administrator for a new one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the service name or the SID. `lsnrctl services` lists them on the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install tzdata-legacy on the database server, or give the nodes a time zone with a current name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These names lead to a loopback address on this computer: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A node on another host cannot reach a server that listens only there. Give that host its real address in its own /etc/hosts, and under Host names</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These names come from the hosts file of this computer: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes do not have that file, so the plan needs the addresses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user may commit. The repository&apos;s hooks were not tried</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Region server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart all nodes together, before publishers connect</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The events of %1 are not stored, because two nodes have created its table at the same time</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -14537,6 +14677,18 @@ vorher: %2</translation>
     <message>
         <source>Create tables</source>
         <translation>Tabellen erstellen</translation>
+    </message>
+    <message>
+        <source>Found, and entered in the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation type="unfinished">Rückgängig</translation>
+    </message>
+    <message>
+        <source>Found by the test</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15312,12 +15464,16 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <translation>Site-Dateien und ihre Archive (*.xml *.zip *.tar.gz *.tgz)</translation>
     </message>
     <message>
-        <source>ZooKeeper port and path, HBase master, host names</source>
-        <translation>ZooKeeper-Port und -Pfad, HBase-Master, Hostnamen</translation>
-    </message>
-    <message>
         <source>optional: %1</source>
         <translation>optional: %1</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port and path, Hadoop&apos;s servers, host names</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>found by the test</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15458,6 +15614,17 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     <message>
         <source>change of %1</source>
         <translation>Änderung von %1</translation>
+    </message>
+</context>
+<context>
+    <name>das::FoundValueEntry</name>
+    <message>
+        <source>removal of the found values</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>found values</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -18544,6 +18711,10 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     <message>
         <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster/closeEventPorts in the plan</source>
         <translation>%1 schließt die Ereignisports beim Start des Servers nicht mehr: Um das beizubehalten, setzen Sie cluster/closeEventPorts im Plan</translation>
+    </message>
+    <message>
+        <source>%1:%2 does not respond (%3): check the firewall, or test the connection to update the plan</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -904,10 +904,6 @@
         <translation>HBase %1</translation>
     </message>
     <message>
-        <source>%1 is %2 on this computer, but %3 in the plan</source>
-        <translation>%1 es %2 en este equipo, pero %3 en el plan</translation>
-    </message>
-    <message>
         <source>HBase uses host names that this computer cannot resolve: %1</source>
         <translation>HBase usa nombres de host que este equipo no puede resolver: %1</translation>
     </message>
@@ -998,10 +994,6 @@
     <message>
         <source>%1 requires Kerberos</source>
         <translation>%1 requiere Kerberos</translation>
-    </message>
-    <message>
-        <source>DAS does not support it. Use a cluster whose hadoop.security.authentication is simple</source>
-        <translation>DAS no lo admite. Use un clúster cuyo hadoop.security.authentication sea simple</translation>
     </message>
     <message>
         <source>%1 is a Hadoop server, but not a NameNode</source>
@@ -1712,10 +1704,6 @@
         <translation>Reloj</translation>
     </message>
     <message>
-        <source>The user can commit. The test committed nothing</source>
-        <translation>El usuario puede hacer commit. La prueba no hizo ningún commit</translation>
-    </message>
-    <message>
         <source>Not tested: the time was up</source>
         <translation>Sin probar: se agotó el tiempo</translation>
     </message>
@@ -2216,10 +2204,6 @@
         <translation>&quot;%1&quot; no es un nombre de base de datos válido</translation>
     </message>
     <message>
-        <source>Use at most 64 letters, digits, underscores, hyphens and $.</source>
-        <translation>Use como máximo 64 letras, dígitos, guiones bajos, guiones y $.</translation>
-    </message>
-    <message>
         <source>%1 and %2 use the same database, %3</source>
         <translation>%1 y %2 usan la misma base de datos, %3</translation>
     </message>
@@ -2342,10 +2326,6 @@
     <message>
         <source>&quot;%1&quot; is not a valid node name</source>
         <translation>&quot;%1&quot; no es un nombre de nodo válido</translation>
-    </message>
-    <message>
-        <source>Use at most 64 letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
-        <translation>Use como máximo 64 letras, dígitos, puntos, guiones bajos y guiones. Empiece por una letra o un dígito.</translation>
     </message>
     <message>
         <source>Rename it to %1</source>
@@ -3755,10 +3735,6 @@
         <translation>Revise los logs de HBase</translation>
     </message>
     <message>
-        <source>DAS does not support Kerberos for HBase</source>
-        <translation>DAS no admite Kerberos para HBase</translation>
-    </message>
-    <message>
         <source>%1 is not ready yet: %2</source>
         <translation>%1 aún no está listo: %2</translation>
     </message>
@@ -3791,10 +3767,6 @@
         <translation>HBase requiere Kerberos</translation>
     </message>
     <message>
-        <source>DAS does not support it. Use an HBase whose hbase.security.authentication is simple</source>
-        <translation>DAS no lo admite. Use un HBase cuyo hbase.security.authentication sea simple</translation>
-    </message>
-    <message>
         <source>not the address of a server of HBase</source>
         <translation>no es la dirección de un servidor de HBase</translation>
     </message>
@@ -3809,14 +3781,6 @@
     <message>
         <source>Only %1 can write to %2, where DAS stores its indexes</source>
         <translation>Solo %1 puede escribir en %2, donde DAS almacena sus índices</translation>
-    </message>
-    <message>
-        <source>Run DAS as %1 on every node, or with HADOOP_USER_NAME=%1</source>
-        <translation>Ejecute DAS como %1 en todos los nodos, o con HADOOP_USER_NAME=%1</translation>
-    </message>
-    <message>
-        <source>As %1, with the user who runs DAS on every node: hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</source>
-        <translation>Como %1, con el usuario que ejecuta DAS en todos los nodos: hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</translation>
     </message>
     <message>
         <source>Not tested: the NameNode&apos;s web pages do not list them</source>
@@ -4181,10 +4145,6 @@
     <message>
         <source>The %1 host is missing</source>
         <translation>Falta el host de %1</translation>
-    </message>
-    <message>
-        <source>The nodes run on several hosts and share one %1 server.</source>
-        <translation>Los nodos se ejecutan en varios hosts y comparten un servidor %1.</translation>
     </message>
     <message>
         <source>The %1 user is missing</source>
@@ -4802,10 +4762,6 @@
     <message>
         <source>The download has a wrong checksum</source>
         <translation>La suma de comprobación de la descarga es incorrecta</translation>
-    </message>
-    <message>
-        <source>Maven failed. To see why, run: %1</source>
-        <translation>Maven falló. Para ver el motivo, ejecute: %1</translation>
     </message>
     <message>
         <source>Publishers</source>
@@ -6503,10 +6459,6 @@
         <translation>maxActive (%1)</translation>
     </message>
     <message>
-        <source>Maven cannot reach its repository; check the network</source>
-        <translation>Maven no puede acceder a su repositorio; compruebe la red</translation>
-    </message>
-    <message>
         <source>Unpacking was cancelled</source>
         <translation>Se canceló la descompresión</translation>
     </message>
@@ -7399,10 +7351,6 @@
     <message>
         <source>Add prepareThreshold=0</source>
         <translation>Agregar prepareThreshold=0</translation>
-    </message>
-    <message>
-        <source>Correct the address under Host names, or in /etc/hosts on this computer</source>
-        <translation>Corrija la dirección en Nombres de host o en /etc/hosts de este equipo</translation>
     </message>
     <message>
         <source>Add ignore_startup_parameters = extra_float_digits to pgbouncer.ini</source>
@@ -13691,10 +13639,6 @@
         <translation>Los archivos no indican ni un cuórum de ZooKeeper ni un HDFS. Pida hbase-site.xml, core-site.xml y hdfs-site.xml.</translation>
     </message>
     <message>
-        <source>The files ask for Kerberos, which DAS does not support. The nodes cannot use this cluster.</source>
-        <translation>Los archivos exigen Kerberos, que DAS no admite. Los nodos no pueden usar este clúster.</translation>
-    </message>
-    <message>
         <source>The files include %1, which was not read.</source>
         <translation>Los archivos incluyen %1, que no se leyó.</translation>
     </message>
@@ -13851,16 +13795,212 @@
         <translation>Incorporado: %1</translation>
     </message>
     <message>
-        <source>Its key in the plan is %1</source>
-        <translation>Su clave en el plan es %1</translation>
-    </message>
-    <message>
         <source>The active master is %1, but the plan has %2</source>
         <translation>El maestro activo es %1, pero el plan indica %2</translation>
     </message>
     <message>
-        <source>Enter the active master, so that the firewall rules let the nodes reach it</source>
-        <translation>Introduzca el maestro activo para que las reglas del cortafuegos permitan a los nodos llegar a él</translation>
+        <source>To enter the found values into the empty keys of the plan, repeat the command with --save.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To use a found value, enter it under its key in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enters what the tests find, such as the servers of HBase, into the empty keys of a plan without bundles or a deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Maven has failed: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection test finds these servers. The firewall rules and the host check use them, and no file of the product.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Backup masters</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The servers were restarted once, because they had created the same tables in HBase at the same time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Master not known yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files ask for Kerberos, which DAS Setup does not set up or test.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes run on several hosts and must share this server.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the IP address, or a name without an underscore</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The client of HDFS refuses the underscore in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has the host name %2, which leads to %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That is its address under Host names. A name can have only one address.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write {database} in place of the name in the URL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The name %1 is too long for some versions of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The name %1 is too long for %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The limit is %1 characters.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a shorter name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use only letters, digits, underscores, hyphens and $.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use only letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ZooKeeper refuses the path %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the driver finds the port of a named instance</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the name of the instance, and that SQL Server Browser responds at the UDP port 1434</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These databases are missing, or closed to this user: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An administrator must create them with SQL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan lacks these servers: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The firewall rules come from the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter in the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Require TLS</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The driver has used TLS, but would also connect without it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>User who runs the servers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation type="unfinished">%1: %2. {1:?}</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not set up or test Kerberos</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>DAS is known to work with HBase 1.1.2 to 2.6</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>DAS is known to work with Hadoop 2.6.0 to 3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Every user can write to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>As the superuser of HDFS, give the folder to the user who runs the servers: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The ZooKeeper server %1 is read-only, because it has no quorum</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone of the nodes&apos; hosts was not tried</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password has expired. Ask the database administrator for a new one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the service name or the SID. `lsnrctl services` lists them on the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install tzdata-legacy on the database server, or give the nodes a time zone with a current name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These names lead to a loopback address on this computer: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A node on another host cannot reach a server that listens only there. Give that host its real address in its own /etc/hosts, and under Host names</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These names come from the hosts file of this computer: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes do not have that file, so the plan needs the addresses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user may commit. The repository&apos;s hooks were not tried</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Region server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart all nodes together, before publishers connect</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The events of %1 are not stored, because two nodes have created its table at the same time</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -14537,6 +14677,18 @@ antes: %2</translation>
     <message>
         <source>Create tables</source>
         <translation>Crear tablas</translation>
+    </message>
+    <message>
+        <source>Found, and entered in the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation type="unfinished">Deshacer</translation>
+    </message>
+    <message>
+        <source>Found by the test</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15312,12 +15464,16 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <translation>Archivos site y sus paquetes (*.xml *.zip *.tar.gz *.tgz)</translation>
     </message>
     <message>
-        <source>ZooKeeper port and path, HBase master, host names</source>
-        <translation>Puerto y ruta de ZooKeeper, maestro de HBase, nombres de host</translation>
-    </message>
-    <message>
         <source>optional: %1</source>
         <translation>opcional: %1</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port and path, Hadoop&apos;s servers, host names</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>found by the test</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15458,6 +15614,17 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     <message>
         <source>change of %1</source>
         <translation>cambio de %1</translation>
+    </message>
+</context>
+<context>
+    <name>das::FoundValueEntry</name>
+    <message>
+        <source>removal of the found values</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>found values</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -18544,6 +18711,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     <message>
         <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster/closeEventPorts in the plan</source>
         <translation>%1 ya no cerrará los puertos de eventos mientras el servidor se inicia: para conservarlo, defina cluster/closeEventPorts en el plan</translation>
+    </message>
+    <message>
+        <source>%1:%2 does not respond (%3): check the firewall, or test the connection to update the plan</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -904,10 +904,6 @@
         <translation>HBase %1</translation>
     </message>
     <message>
-        <source>%1 is %2 on this computer, but %3 in the plan</source>
-        <translation>%1 在本机上为 %2，但在方案中为 %3</translation>
-    </message>
-    <message>
         <source>HBase uses host names that this computer cannot resolve: %1</source>
         <translation>HBase 使用了本机无法解析的主机名：%1</translation>
     </message>
@@ -998,10 +994,6 @@
     <message>
         <source>%1 requires Kerberos</source>
         <translation>%1 要求使用 Kerberos</translation>
-    </message>
-    <message>
-        <source>DAS does not support it. Use a cluster whose hadoop.security.authentication is simple</source>
-        <translation>DAS 不支持它。请使用 hadoop.security.authentication 为 simple 的集群</translation>
     </message>
     <message>
         <source>%1 is a Hadoop server, but not a NameNode</source>
@@ -1712,10 +1704,6 @@
         <translation>时钟</translation>
     </message>
     <message>
-        <source>The user can commit. The test committed nothing</source>
-        <translation>该用户可以提交。测试未提交任何内容</translation>
-    </message>
-    <message>
         <source>Not tested: the time was up</source>
         <translation>未测试：已超时</translation>
     </message>
@@ -2216,10 +2204,6 @@
         <translation>“%1”不是有效的数据库名称</translation>
     </message>
     <message>
-        <source>Use at most 64 letters, digits, underscores, hyphens and $.</source>
-        <translation>请使用字母、数字、下划线、连字符和 $，最多 64 个字符。</translation>
-    </message>
-    <message>
         <source>%1 and %2 use the same database, %3</source>
         <translation>%1 和 %2 使用同一个数据库 %3</translation>
     </message>
@@ -2342,10 +2326,6 @@
     <message>
         <source>&quot;%1&quot; is not a valid node name</source>
         <translation>“%1”不是有效的节点名称</translation>
-    </message>
-    <message>
-        <source>Use at most 64 letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
-        <translation>请使用字母、数字、点、下划线和连字符，最多 64 个字符，并以字母或数字开头。</translation>
     </message>
     <message>
         <source>Rename it to %1</source>
@@ -3754,10 +3734,6 @@
         <translation>请检查 HBase 日志</translation>
     </message>
     <message>
-        <source>DAS does not support Kerberos for HBase</source>
-        <translation>DAS 不支持对 HBase 使用 Kerberos</translation>
-    </message>
-    <message>
         <source>%1 is not ready yet: %2</source>
         <translation>%1 尚未就绪：%2</translation>
     </message>
@@ -3790,10 +3766,6 @@
         <translation>HBase 要求使用 Kerberos</translation>
     </message>
     <message>
-        <source>DAS does not support it. Use an HBase whose hbase.security.authentication is simple</source>
-        <translation>DAS 不支持它。请使用 hbase.security.authentication 为 simple 的 HBase</translation>
-    </message>
-    <message>
         <source>not the address of a server of HBase</source>
         <translation>不是 HBase 服务器的地址</translation>
     </message>
@@ -3808,14 +3780,6 @@
     <message>
         <source>Only %1 can write to %2, where DAS stores its indexes</source>
         <translation>只有 %1 可以写入 DAS 存放索引的 %2</translation>
-    </message>
-    <message>
-        <source>Run DAS as %1 on every node, or with HADOOP_USER_NAME=%1</source>
-        <translation>请在每个节点上以 %1 身份运行 DAS，或设置 HADOOP_USER_NAME=%1</translation>
-    </message>
-    <message>
-        <source>As %1, with the user who runs DAS on every node: hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</source>
-        <translation>以 %1 身份执行，并代入各节点上运行 DAS 的用户：hdfs dfs -mkdir /_data; hdfs dfs -chown USER /_data</translation>
     </message>
     <message>
         <source>Not tested: the NameNode&apos;s web pages do not list them</source>
@@ -4180,10 +4144,6 @@
     <message>
         <source>The %1 host is missing</source>
         <translation>缺少 %1 主机</translation>
-    </message>
-    <message>
-        <source>The nodes run on several hosts and share one %1 server.</source>
-        <translation>节点运行在多台主机上，并共用一台 %1 服务器。</translation>
     </message>
     <message>
         <source>The %1 user is missing</source>
@@ -4798,10 +4758,6 @@
     <message>
         <source>The download has a wrong checksum</source>
         <translation>下载文件的校验和不正确</translation>
-    </message>
-    <message>
-        <source>Maven failed. To see why, run: %1</source>
-        <translation>Maven 运行失败。若要查看原因，请运行：%1</translation>
     </message>
     <message>
         <source>Publishers</source>
@@ -6490,10 +6446,6 @@
         <translation>maxActive（%1）</translation>
     </message>
     <message>
-        <source>Maven cannot reach its repository; check the network</source>
-        <translation>Maven 无法访问其仓库；请检查网络</translation>
-    </message>
-    <message>
         <source>Unpacking was cancelled</source>
         <translation>解压已取消</translation>
     </message>
@@ -7383,10 +7335,6 @@
     <message>
         <source>Add prepareThreshold=0</source>
         <translation>添加 prepareThreshold=0</translation>
-    </message>
-    <message>
-        <source>Correct the address under Host names, or in /etc/hosts on this computer</source>
-        <translation>请在“主机名”或本机的 /etc/hosts 中更正地址</translation>
     </message>
     <message>
         <source>Add ignore_startup_parameters = extra_float_digits to pgbouncer.ini</source>
@@ -13643,10 +13591,6 @@
         <translation>这些文件既未指定 ZooKeeper 仲裁组，也未指定 HDFS。请索取 hbase-site.xml、core-site.xml 和 hdfs-site.xml。</translation>
     </message>
     <message>
-        <source>The files ask for Kerberos, which DAS does not support. The nodes cannot use this cluster.</source>
-        <translation>这些文件要求使用 DAS 不支持的 Kerberos。节点无法使用此集群。</translation>
-    </message>
-    <message>
         <source>The files include %1, which was not read.</source>
         <translation>这些文件包含了未读取的 %1。</translation>
     </message>
@@ -13799,16 +13743,212 @@
         <translation>已采用：%1</translation>
     </message>
     <message>
-        <source>Its key in the plan is %1</source>
-        <translation>它在方案中的键是 %1</translation>
-    </message>
-    <message>
         <source>The active master is %1, but the plan has %2</source>
         <translation>主用 Master 是 %1，但方案中为 %2</translation>
     </message>
     <message>
-        <source>Enter the active master, so that the firewall rules let the nodes reach it</source>
-        <translation>请输入主用 Master，以便防火墙规则允许节点访问它</translation>
+        <source>To enter the found values into the empty keys of the plan, repeat the command with --save.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>To use a found value, enter it under its key in the plan.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enters what the tests find, such as the servers of HBase, into the empty keys of a plan without bundles or a deployment</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Maven has failed: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The connection test finds these servers. The firewall rules and the host check use them, and no file of the product.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Backup masters</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The servers were restarted once, because they had created the same tables in HBase at the same time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Master not known yet</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The files ask for Kerberos, which DAS Setup does not set up or test.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes run on several hosts and must share this server.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter the IP address, or a name without an underscore</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The client of HDFS refuses the underscore in %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1 has the host name %2, which leads to %3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>That is its address under Host names. A name can have only one address.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Write {database} in place of the name in the URL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The name %1 is too long for some versions of %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The name %1 is too long for %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The limit is %1 characters.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter a shorter name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use only letters, digits, underscores, hyphens and $.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Use only letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>ZooKeeper refuses the path %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Only the driver finds the port of a named instance</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the name of the instance, and that SQL Server Browser responds at the UDP port 1434</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These databases are missing, or closed to this user: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>An administrator must create them with SQL</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The plan lacks these servers: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The firewall rules come from the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Enter in the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Require TLS</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The driver has used TLS, but would also connect without it.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>User who runs the servers</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>%1: %2.</source>
+        <translation type="unfinished">%1：%2. {1:?}</translation>
+    </message>
+    <message>
+        <source>DAS Setup does not set up or test Kerberos</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>DAS is known to work with HBase 1.1.2 to 2.6</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>DAS is known to work with Hadoop 2.6.0 to 3</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Every user can write to %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>As the superuser of HDFS, give the folder to the user who runs the servers: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The ZooKeeper server %1 is read-only, because it has no quorum</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The time zone of the nodes&apos; hosts was not tried</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The password has expired. Ask the database administrator for a new one</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Check the service name or the SID. `lsnrctl services` lists them on the server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Install tzdata-legacy on the database server, or give the nodes a time zone with a current name</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These names lead to a loopback address on this computer: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A node on another host cannot reach a server that listens only there. Give that host its real address in its own /etc/hosts, and under Host names</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>These names come from the hosts file of this computer: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The nodes do not have that file, so the plan needs the addresses</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The user may commit. The repository&apos;s hooks were not tried</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Region server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Restart all nodes together, before publishers connect</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The events of %1 are not stored, because two nodes have created its table at the same time</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -14471,6 +14611,18 @@ before: %2</source>
     <message>
         <source>Create tables</source>
         <translation>创建表</translation>
+    </message>
+    <message>
+        <source>Found, and entered in the plan</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation type="unfinished">撤销</translation>
+    </message>
+    <message>
+        <source>Found by the test</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15236,12 +15388,16 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>site 文件及其压缩包 (*.xml *.zip *.tar.gz *.tgz)</translation>
     </message>
     <message>
-        <source>ZooKeeper port and path, HBase master, host names</source>
-        <translation>ZooKeeper 端口和路径、HBase 主节点、主机名</translation>
-    </message>
-    <message>
         <source>optional: %1</source>
         <translation>可选：%1</translation>
+    </message>
+    <message>
+        <source>ZooKeeper port and path, Hadoop&apos;s servers, host names</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>found by the test</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -15380,6 +15536,17 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>change of %1</source>
         <translation>更改 %1</translation>
+    </message>
+</context>
+<context>
+    <name>das::FoundValueEntry</name>
+    <message>
+        <source>removal of the found values</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>found values</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -18415,6 +18582,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>%1 will no longer close the event ports while the server starts: to keep that, set cluster/closeEventPorts in the plan</source>
         <translation>%1 将不再在服务器启动期间关闭事件端口：如需保留，请在方案中设置 cluster/closeEventPorts</translation>
+    </message>
+    <message>
+        <source>%1:%2 does not respond (%3): check the firewall, or test the connection to update the plan</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -44,6 +44,7 @@ add_library(das_wizard_setup STATIC
     frame/session/filewatcher.cpp
     frame/session/fixinwindow.cpp
     frame/session/folderscanner.cpp
+    frame/session/foundvalueentry.cpp
     frame/session/generatedpasswords.cpp
     frame/session/inspectedfiles.cpp
     frame/session/planissues.cpp

@@ -38,8 +38,10 @@ das_add_model_library(change
 target_link_libraries(das_change PUBLIC das_support das_plan das_document das_profile das_pack das_keys das_records PRIVATE Qt6::Network)
 
 das_add_model_library(rules
+    addressrules.cpp
     clusterrules.cpp
     connectionrules.cpp
+    databasenamerules.cpp
     databaserules.cpp
     derivedvalues.cpp
     formrules.cpp
@@ -61,6 +63,7 @@ das_add_model_library(rules
     unusedrules.cpp
     urlproblems.cpp
     validate.cpp
+    writtenurls.cpp
 )
 target_link_libraries(das_rules PUBLIC das_plan das_profile das_pack das_change PRIVATE das_support das_keys)
 

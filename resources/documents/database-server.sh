@@ -9,6 +9,14 @@ ask {{{hostAndUser}}}
 {{passwordVariable}}=$password
 export {{passwordVariable}}
 {{/passwordVariable}}
+{{#usesSqlPlus}}
+run_sqlplus() ( # USER@DATABASE SCRIPT. Stops at the script's first error, and ends SQL*Plus after it.
+    folder=$(mktemp -d)
+    trap 'rm -r "$folder"' EXIT
+    printf '%s\n' 'WHENEVER SQLERROR EXIT FAILURE' 'WHENEVER OSERROR EXIT FAILURE' "@$2" EXIT >"$folder/run.sql"
+    sqlplus -L "$1" @"$folder/run.sql"
+)
+{{/usesSqlPlus}}
 {{{createDatabases}}}
 {{^dependsOnMySqlVersion}}
 {{{createTables}}}

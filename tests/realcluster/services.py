@@ -80,6 +80,7 @@ class HBase:
     """ZooKeeper, HDFS and HBase on a host of their own, with their usual ports."""
 
     MASTER_PORT = 16000
+    EXTRA_SETTINGS = {}  # They go into hbase-site.xml.
     # The main class and the arguments of each server. ZooKeeper's last argument sets its tick time to 10 seconds. That permits
     # long session timeouts, so sessions survive the pauses of a busy computer.
     SERVERS = {'zookeeper': 'org.apache.zookeeper.server.ZooKeeperServerMain 2181 data/zookeeper 10000',
@@ -149,7 +150,7 @@ class HBase:
             'hdfs-site.xml': {'dfs.replication': 1},
             'hbase-site.xml': {'hbase.rootdir': f'{self.hdfs_url}/hbase', 'hbase.cluster.distributed': 'true',
                                'hbase.zookeeper.quorum': name, 'zookeeper.session.timeout': 200_000, 'hbase.master.info.port': -1,
-                               'hbase.regionserver.info.port': -1, 'hbase.regionserver.handler.count': 8}}
+                               'hbase.regionserver.info.port': -1, 'hbase.regionserver.handler.count': 8} | self.EXTRA_SETTINGS}
         for file, settings in settings_by_file.items():
             properties = ''.join(f'<property><name>{key}</name><value>{value}</value></property>' for key, value in settings.items())
             (conf / file).write_text(f'<configuration>{properties}</configuration>')

@@ -35,7 +35,7 @@ class SevenNodes(EventCluster):
 
     def __init__(self, program, store, pack, folder):
         super().__init__(program, store, pack, folder, 'fully-distributed')
-        self.hbase = HBase(folder, store)
+        self.hbase = self.create_hbase()
         hbase = self.hbase.host
         self.plan['eventStore'].update(hbaseMaster=f'{hbase.name}:{HBase.MASTER_PORT}', zookeeperQuorum=[hbase.name])
         self.plan['hosts'] = {hbase.name: hbase.address}
@@ -43,6 +43,9 @@ class SevenNodes(EventCluster):
         for number, node in enumerate(self.plan['nodes'], 1):
             host = self.hosts[node['id']] = Host(folder, number, store.java, self.installation_folder(node['id']))
             node.update(ip=host.address, home=host.installation_folder)
+
+    def create_hbase(self):
+        return HBase(self.folder, self.store)
 
     @staticmethod
     def installation_folder(node):

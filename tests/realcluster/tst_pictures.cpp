@@ -121,6 +121,8 @@ private:
                                            "10.20.0.32 hadoop2.example.com\n"
                                            "10.20.0.33 hadoop3.example.com"_s);
         m_user.press(Qt::Key_V, Qt::ControlModifier);
+        m_user.fill(u"zookeeperQuorumEdit"_s, u"hadoop[1-3].example.com"_s);
+        m_user.fill(u"hdfsEdit"_s, u"hdfs://hadoop1.example.com:9000"_s);
         finishPage(u"deployment-synchronizer"_s);
     }
 

@@ -143,6 +143,8 @@ QByteArray serializedFileStatusReply(const QByteArray &request,
         fillFileStatus(*reply.mutable_file(), "", isFolder);
     if (isFolder)
         reply.mutable_file()->mutable_permission()->set_mode(configuration.mode);
+    if (isFolder && path.path() == "/_data")
+        reply.mutable_file()->set_owner(configuration.dataFolderOwner.toStdString());
     return serialize(reply);
 }
 

@@ -33,7 +33,8 @@ public:
         quint64 remainingBytes = 700;
         quint64 missingBlockCount = 0;
         bool hasDataFolder = true; ///< Whether "/_data", the folder of the DAS indexes, exists.
-        quint32 mode = 0777;       ///< The Unix permission bits of the folders "/_data" and "/".
+        QByteArray dataFolderOwner = "das"; ///< The root folder always belongs to "das".
+        quint32 mode = 0777; ///< The Unix permission bits of the folders "/_data" and "/".
     };
 
     explicit FakeNameNode(Configuration configuration);

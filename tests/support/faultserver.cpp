@@ -53,9 +53,10 @@ bool sendAll(int connection, const QByteArray &bytes)
 
 } // namespace
 
-FaultServer::FaultServer(Fault fault, QByteArray normalResponse, int port)
+FaultServer::FaultServer(Fault fault, QByteArray normalResponse, int port, QByteArrayList replies)
     : m_fault(fault),
-      m_normalResponse(std::move(normalResponse))
+      m_normalResponse(std::move(normalResponse)),
+      m_replies(std::move(replies))
 {
     sockaddr_in address = loopbackAddress(port);
     if (port != 0)
@@ -135,6 +136,10 @@ void FaultServer::handleConnection(int connection)
     }
     if (m_fault == Fault::None && !sendAll(connection, m_normalResponse))
         return;
+    for (const QByteArray &reply : std::as_const(m_replies)) {
+        if (!discardInputWhileConnected(connection, -1) || !sendAll(connection, reply))
+            return;
+    }
     qint64 remainingBytes = 100 * 1024 * 1024;
     for (qsizetype i = 0; !m_isStopping && remainingBytes > 0; ++i) {
         if (m_fault == Fault::Garbage) {

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <QByteArray>
+#include <QByteArrayList>
 #include <QList>
 
 #include <atomic>
@@ -26,7 +26,8 @@ public:
     /// Creates a server that simulates `fault`. The server sends `normalResponse` at once for
     /// Fault::None, and byte by byte for Fault::Slow. With `port`, it listens on that port of all
     /// addresses, so use that only in a NetworkSandbox.
-    explicit FaultServer(Fault fault, QByteArray normalResponse = "slow ", int port = 0);
+    explicit FaultServer(Fault fault, QByteArray normalResponse = "slow ", int port = 0,
+                         QByteArrayList replies = {});
     ~FaultServer();
     FaultServer(const FaultServer &) = delete;
     FaultServer &operator=(const FaultServer &) = delete;
@@ -42,6 +43,7 @@ private:
 
     Fault m_fault;
     QByteArray m_normalResponse;
+    QByteArrayList m_replies; ///< Sent after the normal response, one for each request.
     int m_listeningSocket = -1;
     int m_port = 0;
     std::atomic<int> m_acceptedConnectionCount = 0;

@@ -9,10 +9,8 @@ struct WizardInputValues {
     QString pack; ///< The path of the product pack (a zip file).
     QString databaseHost = QStringLiteral("192.0.2.53");
     QString databasePassword = QStringLiteral("My5ql-secret");
-    /// The /etc/hosts entries of the HBase hosts. They are on one line, as in WSO2's clustering
-    /// guide.
-    QString hbaseHostsEntries = QStringLiteral("192.0.2.167 hbase1.example.com 192.0.2.172 "
-                                               "hbase3.example.com 192.0.2.168 hbase2.example.com");
+    QString zooKeeperQuorum = QStringLiteral("hbase[1-3].example.com");
+    QString hdfsUrl = QStringLiteral("hdfs://hbase1.example.com:9000");
     QStringList addresses = {}; ///< The IP addresses of the nodes.
     QString svnRepositoryUrl = QStringLiteral("https://svn.example.com/svn/das300rc_repo");
     QString svnUser = QStringLiteral("das");

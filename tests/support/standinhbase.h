@@ -21,14 +21,16 @@ struct StandInHBase {
         plan.eventStore.zookeeperPort = port;
         plan.eventStore.hdfs = u"hdfs://127.0.0.1:%1"_s.arg(nameNode.port());
         const QString entry =
-            u"/hbase/rs/127.0.0.1,%1,%2"_s.arg(regionServer->port()).arg(kServerStartTimeMs);
+            znode + u"/rs/127.0.0.1,%1,%2"_s.arg(regionServer->port()).arg(kServerStartTimeMs);
         return zooKeeper.start({1, port, {}, 0}) &&
-               writeZnode(port, u"/hbase/master"_s, masterZnodeData("127.0.0.1", master.port())) &&
+               writeZnode(port, znode + u"/master"_s,
+                          masterZnodeData("127.0.0.1", master.port())) &&
                writeZnode(port, entry, regionServerZnodeData("1.2.6")) &&
-               writeZnode(port, u"/hbase/meta-region-server"_s,
+               writeZnode(port, znode + u"/meta-region-server"_s,
                           masterZnodeData("127.0.0.1", regionServer->port()));
     }
 
+    QString znode = kDefaultZnodeParent; ///< Set it before start().
     ZooKeeperServer zooKeeper;
     FakeNameNode nameNode{{}};
     FaultServer master{Fault::None, hbaseRpcResponse()};

@@ -45,7 +45,7 @@ Result<> useHadoopFiles(ClusterPlan &plan, const QStringList &paths, const Comma
     // No address of the example may remain beside the real ones.
     EventStorePlan store = plan.eventStore;
     store.zookeeperQuorum.clear();
-    store.hbaseMaster.clear();
+
     store.hdfs.clear();
     const Result<HadoopSettings> settings = HadoopConfiguration::fromPaths(paths).and_then(
         [&store](const HadoopConfiguration &files) { return readHadoopSettings(files, store); });

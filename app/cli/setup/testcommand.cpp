@@ -6,6 +6,7 @@
 #include "cli/setup/secretsource.h"
 #include "setup/change/knownfiles.h"
 #include "setup/services/databases/nodedrivers.h"
+#include "setup/services/foundvalues.h"
 #include "setup/services/probecatalog.h"
 #include "setup/services/proberunner.h"
 #include "setup/services/probescope.h"
@@ -36,10 +37,6 @@ QString commandForFix(SuggestedFix fix)
         return Text::tr("Run `das-setup databases --create --tables`");
     case SuggestedFix::UseInnoDb:
         return Text::tr("Set eventStore/innoDb to true in the plan");
-    case SuggestedFix::UseZnode:
-        return Text::tr("Its key in the plan is %1").arg("eventStore/znodeParent"_L1);
-    case SuggestedFix::UseHBaseMaster:
-        return Text::tr("Its key in the plan is %1").arg("eventStore/hbaseMaster"_L1);
     case SuggestedFix::RunSql:
         return Text::tr("`das-setup databases` prints that SQL");
     case SuggestedFix::PrepareThreshold:
@@ -180,8 +177,7 @@ void printProbeReports(const QList<ProbeReport> &reports, CommandContext &contex
                                   count(State::NotChecked), count(State::Passed)));
 }
 
-void runProbeTasks(const ProbeInput &input, const QList<ProbeTask> &tasks,
-                   std::chrono::milliseconds timeout, CommandContext &context)
+QList<ProbeReport> runProbeTasks(const QList<ProbeTask> &tasks, std::chrono::milliseconds timeout)
 {
     ProbeRunner runner;
     QList<QFuture<ProbeReport>> pendingReports;
@@ -193,8 +189,56 @@ void runProbeTasks(const ProbeInput &input, const QList<ProbeTask> &tasks,
         future.waitForFinished();
         reports += future.results();
     }
-    rememberTestResults(input, reports);
+    return reports;
+}
+
+void printFoundValues(const QString &word, const QVariantMap &values, const CommandContext &context)
+{
+    QList<Row> rows;
+    for (const auto &[key, value] : values.asKeyValueRange())
+        rows.append({word, key, value.toStringList().join(u", "_s)});
+    if (context.wantsJson())
+        context.printMessageRows(rows);
+    else
+        context.printRows(rows);
+}
+
+/// Enters the values that need no question into the plan and its file, and returns them. Hadoop is
+/// tested again after each round, because one value can lead to others, as the znode does.
+Result<QVariantMap> saveFoundValues(ProbeInput &input, ServiceIds services,
+                                    QList<ProbeReport> &reports, std::chrono::milliseconds timeout,
+                                    const QString &planFile)
+{
+    QVariantMap entered;
+    for (;;) {
+        const QVariantMap values =
+            valuesToEnterUnasked(input.plan, foundValuesOf(input.plan, reports));
+        if (values.isEmpty())
+            return entered;
+        const auto enter = [&values](ClusterPlan &plan) { enterFoundValues(plan, values); };
+        if (const Result<> saved = updatePlanFile(planFile, enter); !saved)
+            return std::unexpected(saved.error());
+        enter(input.plan);
+        entered.insert(values);
+        reports.removeIf(
+            [](const ProbeReport &report) { return kHadoopServices.testFlag(report.service); });
+        reports += runProbeTasks(probeTasks(input, services & kHadoopServices), timeout);
+    }
+}
+
+void printResults(const ProbeInput &input, const QList<ProbeReport> &reports,
+                  const QVariantMap &entered, CommandContext &context)
+{
     printProbeReports(reports, context);
+    printFoundValues(u"entered"_s, entered, context);
+    const QVariantMap found = foundValuesOf(input.plan, reports);
+    printFoundValues(u"found"_s, found, context);
+    const QVariantMap saveable = valuesToEnterUnasked(input.plan, found);
+    if (!saveable.isEmpty())
+        context.printMessage(Text::tr("To enter the found values into the empty keys of the plan, "
+                                      "repeat the command with --save."));
+    if (saveable.size() < found.size())
+        context.printMessage(Text::tr("To use a found value, enter it under its key in the plan."));
     if (std::ranges::count(reports, State::Error, &ProbeReport::status) > 0)
         context.exitCode = ExitIssuesFound;
     else
@@ -218,7 +262,7 @@ void runProbe(CommandContext &context)
                      {kAdminPasswordName, kKeystorePasswordName}) ||
         !fetchMissingJars(*input, knownBaselines(*input), context))
         return;
-    const ProbeInput probeInput =
+    ProbeInput probeInput =
         withNodeDrivers({input->plan, input->profile, input->secrets}, inspectKnownFiles(*input));
     const QList<ProbeTask> tasks = probeTasks(probeInput, services);
     for (const Service &service : allServices()) {
@@ -232,7 +276,15 @@ void runProbe(CommandContext &context)
     }
     if (tasks.isEmpty() && *named)
         return context.reportError(ExitUsage, {Text::tr("--only: nothing was tested")});
-    runProbeTasks(probeInput, tasks, *timeout, context);
+    QList<ProbeReport> reports = runProbeTasks(tasks, *timeout);
+    const Result<QVariantMap> entered =
+        context.hasFlag(u"--save"_s)
+            ? saveFoundValues(probeInput, services, reports, *timeout, context.planFile())
+            : QVariantMap();
+    rememberTestResults(probeInput, reports);
+    printResults(probeInput, reports, entered.value_or(QVariantMap()), context);
+    if (!entered)
+        context.reportError(ExitFailure, entered.error());
 }
 
 } // namespace
@@ -252,6 +304,9 @@ Command testCommand()
              {u"--only"_s, OptionKind::Text,
               Text::tr("Only these services: databases, zookeeper, hbase, hdfs, svn, hosts"),
               u"NAME,..."_s, Completion::multipleChoice(serviceNames)},
+             {u"--save"_s, OptionKind::Flag,
+              Text::tr("Enters what the tests find, such as the servers of HBase, into the empty "
+                       "keys of a plan without bundles or a deployment")},
              fetchJarsOption(),
              timeoutOption()},
             runProbe};

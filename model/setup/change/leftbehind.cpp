@@ -69,6 +69,20 @@ QList<DatasourceInfo> datasourcesToUpdateManually(const TemplateVariables &templ
     return staleDatasourcesByName.values();
 }
 
+/// Returns `file` without its XML comments, but with their line breaks.
+QByteArray withoutXmlComments(QByteArray file)
+{
+    qsizetype begin = 0;
+    while ((begin = file.indexOf("<!--", begin)) >= 0) {
+        const qsizetype end = file.indexOf("-->", begin);
+        if (end < 0)
+            break;
+        file.replace(begin, end - begin,
+                     QByteArray(file.sliced(begin, end - begin).count('\n'), '\n'));
+    }
+    return file;
+}
+
 /// Returns the subset of `paths` whose files still contain `address` after `changes` are applied.
 QStringList filesStillContainingAddress(const QString &address, QStringList paths,
                                         const PackSource &pack, const ChangeSet &changes)
@@ -78,7 +92,7 @@ QStringList filesStillContainingAddress(const QString &address, QStringList path
     paths.removeIf([&](const QString &path) {
         const FileChange *file = changes.findFile(path);
         const QByteArray bytes = file != nullptr ? file->after : bytesOrEmpty(pack, path);
-        return !QString::fromLatin1(bytes).contains(addressRegex);
+        return !QString::fromLatin1(withoutXmlComments(bytes)).contains(addressRegex);
     });
     return paths;
 }
@@ -104,7 +118,8 @@ QStringList notesAboutOldAddress(const QString &address, const QStringList &path
     const OverlayPack after = withChanges(pack, changes.files);
     QStringList notes;
     for (const QString &path : paths) {
-        if (const QString lines = linesWithAddress(bytesOrEmpty(after, path), address);
+        if (const QString lines =
+                linesWithAddress(withoutXmlComments(bytesOrEmpty(after, path)), address);
             !lines.isEmpty())
             notes.append(Text::tr("%1 still contains the old address %2 (lines: %3); change it "
                                   "there if it means this node")

@@ -59,7 +59,7 @@ constexpr PlainSetting kPlainSettings[]{
     {"node/hostName", "server.hostName"},
     {"node/managementHostName", "server.managementHostName"},
     {"registry/configPath", "registry.mount.config.target"},
-    {"eventStore/hbaseMaster", "hbaseDb.master"},
+    {"eventStore/hbaseMaster", "hbaseDb.master", RestartNeed::None},
     {"eventStore/hdfs", "hdfsFs.url"},
     {"eventStore/dfsDataDir", "hdfsFs.dataDir"},
     {"deploymentSync/kind", "sync.enabled"},

@@ -30,11 +30,11 @@ int databaseCount(const ClusterPlan &plan)
     QSet<QString> databases;
     for (const SharedDatabase &shared : sharedDatabases()) {
         if (shared.isNeededBy(plan) && (plan.databases.*shared.member).isPlanned())
-            databases.insert(jdbcUrl(plan, plan.databases.*shared.member));
+            databases.insert(databaseLocation(plan, plan.databases.*shared.member));
     }
     for (const NodePlan &node : plan.nodes)
         if (!node.database.isEmpty() && !plan.databases.local.isEmbedded)
-            databases.insert(jdbcUrl(plan, node));
+            databases.insert(databaseLocation(plan, localRegistryDatabase(plan, node)));
     return static_cast<int>(databases.size());
 }
 
@@ -69,7 +69,7 @@ QList<TopologyService> hadoopServices(const EventStorePlan &store, bool usesHdfs
         {kHBaseCardId,
          u"eventStore/hbaseMaster"_s,
          serviceTitle(u"HBase"_s, state.element(kHBaseCardId)),
-         {store.hbaseMaster},
+         {store.hbaseMaster.isEmpty() ? Text::tr("Master not known yet") : store.hbaseMaster},
          {}}};
     if (!usesHdfs)
         return services;

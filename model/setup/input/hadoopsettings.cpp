@@ -40,8 +40,8 @@ public:
             return fail(Text::tr("The files name neither a ZooKeeper quorum nor an HDFS. Ask for "
                                  "hbase-site.xml, core-site.xml and hdfs-site.xml."));
         if (asksForKerberos(u"hadoop"_s) || asksForKerberos(u"hbase"_s))
-            m_settings.warnings.prepend(Text::tr("The files ask for Kerberos, which DAS does not "
-                                                 "support. The nodes cannot use this cluster."));
+            m_settings.warnings.prepend(
+                Text::tr("The files ask for Kerberos, which DAS Setup does not set up or test."));
         if (const QStringList names = m_configuration.missingIncludes(); !names.isEmpty())
             m_settings.warnings.append(Text::tr("The files include %1, which was not read.")
                                            .arg(joinFirstFewNames(names)));
@@ -106,22 +106,26 @@ private:
                                                 "works only on the host of HBase. Enter the name "
                                                 "of that host."));
 
-        // Most files do not name the master's host, because clients find it through ZooKeeper.
-        const bool isMasterKnown = servers == previousServers && isEndpoint(store.hbaseMaster);
-        store.hbaseMaster =
-            master(
-                {.name = isMasterKnown ? readHost(store.hbaseMaster).name : servers.value(0).name,
-                 .port = readHost(defaults.hbaseMaster, kDefaultHBaseMasterPort).port})
-                .text();
+        if (servers != previousServers) { // The servers that were found belong to another HBase.
+            store.hbaseMaster.clear();
+            store.backupMasters.clear();
+            store.regionServers.clear();
+            store.dataNodes.clear();
+        }
+        readMaster();
     }
 
-    /// HBase ignores hbase.master, so that property can tell the host, but not the port.
-    HostAndPort master(const HostAndPort &defaults)
+    /// Most files do not name the master, because clients find it through ZooKeeper. HBase ignores
+    /// hbase.master, so that property can tell the host, but not the port.
+    void readMaster()
     {
         const QString host = text(u"hbase.master.hostname"_s,
                                   readHost(text(u"hbase.master"_s).section(u"//"_s, -1)).name);
-        return {.name = isHostName(host) ? host : defaults.name,
-                .port = port(u"hbase.master.port"_s, defaults.port)};
+        if (isHostName(host) && !isLoopback(host))
+            m_settings.store.hbaseMaster =
+                HostAndPort{.name = host,
+                            .port = port(u"hbase.master.port"_s, kDefaultHBaseMasterPort)}
+                    .text();
     }
 
     /// Returns the host or nameservice of the HDFS, with its port if the files state one.

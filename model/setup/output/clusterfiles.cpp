@@ -1,4 +1,5 @@
 #include "base/plan/databaseservers.h"
+#include "base/plan/hostnames.h"
 #include "base/profile/ports.h"
 #include "base/support/languages.h"
 #include "base/support/text.h"
@@ -116,9 +117,13 @@ QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan)
         firewallRulesForNodePorts(profile, plan);
     const FirewallEndpoint allNodesEndpoint = firewallEndpointForNodes(plan, plan.nodes);
     for (const NetworkEndpoint &service : externalServiceEndpoints(profile, plan)) {
-        if (!service.host.isEmpty() && allNodesEndpoint.addresses != QStringList(service.host))
-            csv += firewallRuleCsvLine(allNodesEndpoint, {service.host, {service.host}},
-                                       service.port, service.purpose);
+        const QString address = listedAddressOrName(plan, service.host);
+        if (allNodesEndpoint.addresses == QStringList(address))
+            continue;
+        const bool isKnown = !service.host.isEmpty() && !service.port.isEmpty();
+        csv += firewallRuleCsvLine(
+            allNodesEndpoint, {service.host, {address}}, service.port,
+            isKnown ? service.purpose : service.purpose + u": NOT KNOWN, ask its administrator"_s);
     }
     return csv;
 }

@@ -15,15 +15,39 @@ namespace {
 
 constexpr qsizetype kMaxPeerNodesToCheck = 20;
 
-/// The nodes find the active master through ZooKeeper (facts: event store, hbase). They therefore
-/// work even if the port that the plan names is closed.
-NetworkEndpoint hbaseMasterEndpoint(const EventStorePlan &store)
+/// Returns the endpoints of `servers`, which the nodes find through ZooKeeper or the NameNode
+/// (facts: event store, hbase). If there is none, returns one without an address.
+QList<NetworkEndpoint> foundServerEndpoints(const QStringList &servers, const QString &purpose)
 {
-    const auto [host, port] = readHost(store.hbaseMaster);
-    return {.host = host,
-            .port = port == 0 ? QString() : QString::number(port),
-            .purpose = u"HBase master"_s,
-            .mustBeOpen = false};
+    QList<NetworkEndpoint> endpoints;
+    for (const QString &server : servers) {
+        if (const std::optional<HostAndPort> address = readHostAndPort(server))
+            endpoints.append({address->name, QString::number(address->port), purpose,
+                              NetworkEndpoint::Check::Warn});
+    }
+    if (endpoints.isEmpty())
+        endpoints.append({{}, {}, purpose, NetworkEndpoint::Check::Skip});
+    return endpoints;
+}
+
+/// A named instance of SQL Server has no port in its URL. The driver asks the browser service for
+/// it (facts: databases, sql server).
+QList<NetworkEndpoint> databaseEndpoints(const DatabaseConnection &connection, const QString &title)
+{
+    const QList<HostAndPort> hosts = hostsInFailoverOrder(connection);
+    if (usesNamedInstance(connection))
+        return {{hosts.first().name, u"1434"_s, u"SQL Server Browser, over UDP"_s,
+                 NetworkEndpoint::Check::Skip},
+                {hosts.first().name,
+                 {},
+                 u"%1, instance %2"_s.arg(title, connection.instance),
+                 NetworkEndpoint::Check::Skip}};
+    QList<NetworkEndpoint> endpoints;
+    for (const HostAndPort &host : hosts) {
+        if (!host.name.isEmpty())
+            endpoints.append({host.name, QString::number(host.port), title});
+    }
+    return endpoints;
 }
 
 NetworkEndpoint endpointFromUrl(const QString &text, const QString &purpose)
@@ -36,27 +60,21 @@ NetworkEndpoint endpointFromUrl(const QString &text, const QString &purpose)
     return {url.host(), QString::number(url.port(defaultPortForScheme)), purpose};
 }
 
-/// Returns the ports of the HBase region servers and HDFS DataNodes. Nodes connect to them
-/// directly, and they can run on any of the plan's Hadoop hosts.
-QList<NetworkEndpoint> regionServerAndDataNodeEndpoints(const ProductProfile &profile,
-                                                        const ClusterPlan &plan)
+QList<NetworkEndpoint> hadoopEndpoints(const ProductProfile &profile, const EventStorePlan &store)
 {
-    QStringList hosts;
-    for (const HostEntry &host : plan.hosts)
-        hosts.append(host.name);
-    if (hosts.isEmpty())
-        hosts = {u"every host of Hadoop"_s};
-    // HBase changed its default ports in version 1.0. If the HBase master has the old port 60000,
-    // assume that the region servers have the old port 60020 too.
-    const bool usesLegacyHBasePorts = plan.eventStore.hbaseMaster.endsWith(u":60000"_s);
-    QList<NetworkEndpoint> connections;
-    for (const QString &host : std::as_const(hosts)) {
-        connections.append({host, usesLegacyHBasePorts ? u"60020"_s : u"16020"_s,
-                            u"HBase region server"_s, false});
-        if (profile.traits.hasAnalyticsFileSystem)
-            connections.append({host, u"50010"_s, u"HDFS DataNode (9866 in Hadoop 3)"_s, false});
+    QList<NetworkEndpoint> endpoints;
+    for (const auto &[host, port] : zooKeeperServers(store))
+        endpoints.append({host, QString::number(port), Text::tr("ZooKeeper of HBase")});
+    endpoints += foundServerEndpoints(QStringList{store.hbaseMaster} + store.backupMasters,
+                                      u"HBase master"_s);
+    endpoints += foundServerEndpoints(store.regionServers, u"HBase region server"_s);
+    if (!profile.traits.hasAnalyticsFileSystem)
+        return endpoints;
+    for (const QUrl &url : nameNodeUrls(store)) {
+        if (!url.host().isEmpty())
+            endpoints.append(endpointFromUrl(url.toString(), u"HDFS NameNode"_s));
     }
-    return connections;
+    return endpoints + foundServerEndpoints(store.dataNodes, u"HDFS DataNode"_s);
 }
 
 } // namespace
@@ -66,21 +84,11 @@ QList<NetworkEndpoint> externalServiceEndpoints(const ProductProfile &profile,
 {
     QList<NetworkEndpoint> connections;
     const ClusterPlan planWithUrlConnections = withConnectionsAddedFromJdbcUrls(plan);
-    for (const DatabaseConnection &connection : planWithUrlConnections.connections) {
-        for (const HostAndPort &host : hostsInFailoverOrder(connection))
-            connections.append({host.name, QString::number(host.port),
-                                databaseServerDisplayName(planWithUrlConnections, connection)});
-    }
-    if (plan.eventStore.kind == EventStoreKind::HBase) {
-        for (const auto &[host, port] : zooKeeperServers(plan.eventStore))
-            connections.append({host, QString::number(port), Text::tr("ZooKeeper of HBase")});
-        connections.append(hbaseMasterEndpoint(plan.eventStore));
-        if (profile.traits.hasAnalyticsFileSystem) {
-            for (const QUrl &url : nameNodeUrls(plan.eventStore))
-                connections.append(endpointFromUrl(url.toString(), u"HDFS NameNode"_s));
-        }
-        connections += regionServerAndDataNodeEndpoints(profile, plan);
-    }
+    for (const DatabaseConnection &connection : planWithUrlConnections.connections)
+        connections += databaseEndpoints(
+            connection, databaseServerDisplayName(planWithUrlConnections, connection));
+    if (plan.eventStore.kind == EventStoreKind::HBase)
+        connections += hadoopEndpoints(profile, plan.eventStore);
     if (plan.deploymentSync.kind == DeploymentSyncKind::Svn)
         connections.append(endpointFromUrl(plan.deploymentSync.url, u"Subversion"_s));
     return connections;
@@ -105,8 +113,8 @@ QList<NetworkEndpoint> peerEndpoints(const ClusterPlan &plan, const PortAllocato
             // The plan does not have the second address, on which the other ports may listen.
             if (clusterPortIdsOfNode.contains(port.id) &&
                 (port.id == "hazelcast"_L1 || !mayListenOnOtherAddress(peer)))
-                connections.append({peer.ip, QString::number(port.number),
-                                    peer.id + u": "_s + port.description, false});
+                connections.append(
+                    {peer.ip, QString::number(port.number), peer.id + u": "_s + port.description});
         }
     }
     return connections;

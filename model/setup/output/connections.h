@@ -10,11 +10,17 @@ namespace das {
 
 /// A host and port to which nodes connect.
 struct NetworkEndpoint {
-    QString host;
-    QString port;
+    /// Says what the check of a node's host does if it cannot connect.
+    enum class Check : quint8 {
+        Fail,
+        Warn, ///< The node finds the server by itself, so the plan's address may be out of date.
+        Skip, ///< The address is unknown, or is not that of a TCP port.
+    };
+
+    QString host;    ///< Empty if the plan does not know it.
+    QString port;    ///< Empty if the plan does not know it.
     QString purpose; ///< The name of the service, such as "HBase master".
-    /// False if the port may be closed in a healthy setup, as on a host without a region server.
-    bool mustBeOpen = true;
+    Check check = Check::Fail;
 };
 
 /// Returns the external services to which every node connects: databases, Hadoop and Subversion.

@@ -57,6 +57,7 @@ QString commandsForDatabaseServer(const ProductProfile &profile, const ClusterPl
         withoutPasswordPrompt(createTablesCommands(profile, plan, true));
     const QVariantMap values{
         {u"asksForTls"_s, hasUrlWithTls(plan)},
+        {u"usesSqlPlus"_s, connection.type->usesUserSchemasAsDatabases},
         {u"passwordVariable"_s, connection.type->passwordEnvironmentVariable},
         {u"hostAndUser"_s, shellQuoted(u"%1, %2"_s.arg(connection.host, connection.user))},
         {u"host"_s, shellQuoted(host.name)},

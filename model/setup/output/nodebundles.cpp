@@ -5,6 +5,7 @@
 #include "base/plan/storedplan.h"
 #include "base/support/languages.h"
 #include "base/support/sha256.h"
+#include "base/support/shellquote.h"
 #include "setup/output/bundle.h"
 #include "setup/output/documenttemplate.h"
 #include "setup/output/linediff.h"
@@ -104,6 +105,11 @@ QByteArray hostsFileLines(const ClusterPlan &plan)
         addLine(node.ip, names);
     }
     return lines.isEmpty() ? QByteArray() : (lines.join(u'\n') + u'\n').toUtf8();
+}
+
+QString quotedServerUser(const ClusterPlan &plan)
+{
+    return plan.ssh.owner.isEmpty() ? u"wso2"_s : shellQuoted(plan.ssh.owner);
 }
 
 bool isOnlyDashboard(const NodePlan &node)

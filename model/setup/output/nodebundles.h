@@ -25,6 +25,9 @@ inline const QString kHomeVariable = u"\"$DAS_HOME\""_s;
 /// The format in which documents name a time in UTC.
 inline const QString kDocumentTimeFormat = u"yyyy-MM-dd HH:mm 'UTC'"_s;
 
+/// Returns the user who runs the servers as a word of the shell, or "wso2" if the plan names none.
+QString quotedServerUser(const ClusterPlan &plan);
+
 /// Returns true if `node` has no role but the dashboard, so that it can restart alone.
 bool isOnlyDashboard(const NodePlan &node);
 

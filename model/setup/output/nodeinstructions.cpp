@@ -117,7 +117,7 @@ QVariantMap requirementValues(const NodeNeeds &needs, const NodePlan &node,
     for (const NetworkEndpoint &service : needs.services()) {
         const QVariantMap row{
             {u"purpose"_s, service.purpose}, {u"host"_s, service.host}, {u"port"_s, service.port}};
-        if (service.mustBeOpen && !services.contains(row))
+        if (!services.contains(row))
             services.append(row);
     }
     const QStringList missingJars = missingJarTexts(profile, plan, changes);
@@ -134,7 +134,7 @@ QVariantMap requirementValues(const NodeNeeds &needs, const NodePlan &node,
             {u"disk"_s, (workingSpaceMegabytes(plan, node) + 1023) / 1024},
             {u"packName"_s, pack},
             {u"pack"_s, shellQuoted(pack)},
-            {u"owner"_s, plan.ssh.owner.isEmpty() ? u"wso2"_s : shellQuoted(plan.ssh.owner)},
+            {u"owner"_s, quotedServerUser(plan)},
             {u"hasMissingJars"_s, !missingJars.isEmpty()},
             {u"missingJars"_s, missingJars},
             {u"hasServices"_s, !services.isEmpty()},

@@ -106,8 +106,9 @@ void addHostChecks(RecordLines &lines, const NodeNeeds &needs, const NodePlan &n
     for (const EffectivePort &port : needs.ports().portsOpenedBy(node))
         lines.add("port", QString::number(port.number));
     for (const NetworkEndpoint &service : needs.services()) {
-        if (service.mustBeOpen)
-            lines.add("service", u"%1 %2 %3"_s.arg(service.host, service.port, service.purpose));
+        if (service.check != NetworkEndpoint::Check::Skip)
+            lines.add(service.check == NetworkEndpoint::Check::Fail ? "service" : "found-service",
+                      u"%1 %2 %3"_s.arg(service.host, service.port, service.purpose));
     }
 }
 

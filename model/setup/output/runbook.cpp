@@ -14,6 +14,7 @@
 #include "setup/drawing/topologylayout.h"
 #include "setup/drawing/topologysvg.h"
 #include "setup/output/clientsteps.h"
+#include "setup/output/connections.h"
 #include "setup/output/documenttemplate.h"
 #include "setup/output/handover.h"
 #include "setup/output/nodebundles.h"
@@ -123,16 +124,24 @@ QVariantList databaseServerValues(const ProductProfile &profile, const ClusterPl
         const int poolCount = connectionPoolCount(&profile, server);
         if (databaseCount == 0)
             continue;
+        QStringList users;
+        for (const PlannedDatabase &database : plannedDatabases(server))
+            users.append(database.user);
+        users.removeDuplicates();
+        const bool isSupported = unsupportedJdbcScheme(plan, connection).isEmpty();
         rows.append(QVariantMap{
             {u"title"_s, databaseServerDisplayName(plan, connection)},
             {u"address"_s, serverAddressText(connection)},
-            {u"user"_s, connection.user},
+            {u"users"_s, users.join(u", "_s)},
+            {u"hasSeveralUsers"_s, users.size() > 1},
+            {u"isOracle"_s, isSupported && connection.type->name == "oracle"_L1},
+            {u"isSqlServer"_s, isSupported && connection.type->name == "sqlserver"_L1},
+            {u"instance"_s, usesNamedInstance(connection) ? connection.instance : QString()},
             {u"poolCount"_s, poolCount},
             {u"poolSize"_s, connectionsPerPool(connection)},
             {u"connectionCount"_s, plan.nodes.size() * poolCount * connectionsPerPool(connection)},
-            {u"limitSetting"_s, unsupportedJdbcScheme(plan, connection).isEmpty()
-                                    ? QString(connection.type->connectionLimitSettingName)
-                                    : QString()}});
+            {u"limitSetting"_s,
+             isSupported ? QString(connection.type->connectionLimitSettingName) : QString()}});
     }
     return rows;
 }
@@ -151,6 +160,7 @@ QVariantMap serviceStepValues(const ProductProfile &profile, const ClusterPlan &
             {u"needsHBase"_s, work.needsHBase},
             {u"zooKeeperQuorum"_s, zooKeeperConnectString(store).replace(u',', u", "_s)},
             {u"hdfsUrl"_s, work.needsHdfsFolder ? hdfsFileSystemUrl(store) : QString()},
+            {u"serverUser"_s, quotedServerUser(plan)},
             {u"needsSubversion"_s, work.needsSubversion},
             {u"subversionUrl"_s,
              plan.deploymentSync.url.contains(u'@')
@@ -244,6 +254,8 @@ QVariantMap settingValues(const ProductProfile &profile, const ClusterPlan &plan
     const int retentionDays = plan.eventStore.eventRetentionDays;
     const QList<QStringList> startGroups = firstStartOrder(plan);
     return {
+        {u"hasUnknownPorts"_s, std::ranges::any_of(externalServiceEndpoints(profile, plan),
+                                                   &QString::isEmpty, &NetworkEndpoint::port)},
         {u"hasClosedPorts"_s,
          std::ranges::any_of(plan.nodes,
                              [&](const NodePlan &node) {

@@ -109,7 +109,8 @@ QString creationSqlForServer(const ProductProfile &profile, const ClusterPlan &p
         sql += connection.type->creationSql(owner, database.name,
                                             mySqlCharacterSetForDatabase(profile, database, true));
     }
-    return sql;
+    // SQL*Plus would wait at its prompt.
+    return connection.type->usesUserSchemasAsDatabases ? sql + u"\nEXIT\n"_s : sql;
 }
 
 /// Returns the shell command that creates `tables` in `database`, or an empty string if no script

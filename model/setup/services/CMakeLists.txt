@@ -5,7 +5,9 @@ add_library(das_services STATIC
     blocking.cpp
     checkid.cpp
     clockdifference.cpp
+    foundvalues.cpp
     hostaddress.cpp
+    nodenames.cpp
     preparedatabases.cpp
     probe.cpp
     probecatalog.cpp

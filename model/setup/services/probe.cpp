@@ -63,7 +63,7 @@ bool ProbeRun::waitUntil(const std::function<bool(int timeoutMs)> &waitOnce) con
 
 void ProbeRun::report(CheckId check, const CheckResult &result)
 {
-    Q_ASSERT(m_task.checks.contains(check));
+    Q_ASSERT(m_task.checks.contains(check) || check == CheckId::Names);
     const qint64 elapsedMs = m_elapsedTimer.elapsed();
     const std::chrono::milliseconds duration(elapsedMs - m_elapsedMsAtLastReport);
     m_elapsedMsAtLastReport = elapsedMs;

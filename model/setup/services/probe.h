@@ -94,7 +94,8 @@ struct ProbeTask {
     QString target;
     /// The path of the plan setting that contains the tested address, such as "eventStore/hdfs".
     QString where;
-    /// The checks of the task, in the order in which they are performed.
+    /// The checks of the task, in the order in which they are performed. A warning about the
+    /// target's name can follow them.
     QList<CheckId> checks;
     /// The IP addresses that the plan assigns, keyed by host name.
     HostAddresses hosts;
@@ -107,6 +108,8 @@ struct ProbeTask {
     /// Performs only the check of the server, and sends neither a user nor a password. A task that
     /// never signs in has no such function.
     std::function<void(ProbeRun &)> runWithoutSignIn = {};
+    /// True if a node is on another host than this computer. probeTasks() sets it.
+    bool areNodesElsewhere = false;
 };
 
 /// The input of a connection test: the cluster plan, the description of its WSO2 product, and the

@@ -6,9 +6,14 @@
 #include "setup/services/databases/databasecheck.h"
 #include "setup/services/databases/databasefixes.h"
 #include "setup/services/databases/databasehosts.h"
+#include "setup/services/foundvalues.h"
+#include "setup/services/hosts/localports.h"
+#include "setup/services/nodenames.h"
 #include "setup/services/probescope.h"
 
 #include <algorithm>
+
+#include <QNetworkInterface>
 
 namespace das {
 
@@ -83,7 +88,8 @@ bool needsHdfs(const ProbeInput &input)
 QStringList hostsOfHadoop(const ClusterPlan &plan)
 {
     const EventStorePlan &store = plan.eventStore;
-    return store.zookeeperQuorum + store.nameNodes + QStringList{store.hbaseMaster, store.hdfs};
+    return store.zookeeperQuorum + store.nameNodes + store.backupMasters + store.regionServers +
+           QStringList{store.hbaseMaster, store.hdfs};
 }
 
 bool needsSubversion(const ProbeInput &input)
@@ -112,6 +118,19 @@ QList<PlannedSignIn> signInsToSubversion(const ProbeInput &input)
              .address = sync.url + u' ' + addresses.join(u' '),
              .user = sync.user,
              .password = input.secrets.value(kSvnPasswordName)}};
+}
+
+/// Makes `task` end with a warning if only this computer may find the name of its server.
+void addCheckOfName(ProbeTask &task)
+{
+    const std::optional<HostAndPort> server = readHostAndPort(task.target);
+    if (!server)
+        return;
+    task.run = [test = task.run, name = server->name](ProbeRun &run) {
+        test(run);
+        if (const std::optional<CheckResult> warning = lookUpForNodes({name}, run).warning())
+            run.report(CheckId::Names, *warning);
+    };
 }
 
 constexpr Service kServices[]{
@@ -191,22 +210,23 @@ QList<ProbeTask> probeTasks(const ProbeInput &input, ServiceIds services)
         if (services.testFlag(service.id))
             tasks.append(service.tasks(input));
     }
+    const QList<QHostAddress> localAddresses = QNetworkInterface::allAddresses();
+    const bool areNodesElsewhere = std::ranges::any_of(input.plan.nodes, [&](const NodePlan &node) {
+        return !isLocalAddress(node.ip, localAddresses);
+    });
+    for (ProbeTask &task : tasks) {
+        task.areNodesElsewhere = areNodesElsewhere;
+        if (areNodesElsewhere && !task.checks.contains(CheckId::Names))
+            addCheckOfName(task);
+    }
     return tasks;
 }
 
 Fix fixSuggestedByTest(const ProbeReport &report)
 {
-    const auto enterFoundValue = [&value =
-                                      report.facts.foundValue](QString EventStorePlan::*setting) {
-        return Fix{
-            .label = Text::tr("Use %1").arg(value),
-            .apply = [value, setting](ClusterPlan &plan) { plan.eventStore.*setting = value; }};
-    };
-    if (report.facts.fix == SuggestedFix::UseZnode)
-        return enterFoundValue(&EventStorePlan::znodeParent);
-    if (report.facts.fix == SuggestedFix::UseHBaseMaster)
-        return enterFoundValue(&EventStorePlan::hbaseMaster);
-    return fixSuggestedByDatabaseTest(report.facts.fix, report.target);
+    return report.facts.foundValues.isEmpty()
+               ? fixSuggestedByDatabaseTest(report.facts.fix, report.target)
+               : fixThatEnters(report.facts.foundValues);
 }
 
 } // namespace das

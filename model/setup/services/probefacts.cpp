@@ -15,8 +15,6 @@ const QMap<SuggestedFix, QString> kSuggestedFixNames{
     {SuggestedFix::Encrypt, u"encrypt"_s},
     {SuggestedFix::EncryptWithNewDriver, u"encrypt-with-new-driver"_s},
     {SuggestedFix::UseOlderDriver, u"older-driver"_s},
-    {SuggestedFix::UseZnode, u"use-znode"_s},
-    {SuggestedFix::UseHBaseMaster, u"use-hbase-master"_s},
     {SuggestedFix::CreateTables, u"create-tables"_s},
     {SuggestedFix::CreateDatabases, u"create-databases"_s},
     {SuggestedFix::RunSql, u"run-sql"_s}};
@@ -56,8 +54,8 @@ QJsonObject probeFactsToJson(const ProbeFacts &facts)
         json[u"driverClass"] = facts.judgedDriverClass;
     if (facts.wasDriverRun)
         json[u"wasDriverRun"] = true;
-    if (!facts.foundValue.isEmpty())
-        json[u"foundValue"] = facts.foundValue;
+    if (!facts.foundValues.isEmpty())
+        json[u"found"] = QJsonObject::fromVariantMap(facts.foundValues);
     if (facts.fix != SuggestedFix::None)
         json[u"fix"] = kSuggestedFixNames.value(facts.fix);
     return json;
@@ -70,7 +68,7 @@ ProbeFacts probeFactsFromJson(const QJsonObject &json)
                      .version = json[u"version"].toString(),
                      .judgedDriverClass = json[u"driverClass"].toString(),
                      .wasDriverRun = json[u"wasDriverRun"].toBool(),
-                     .foundValue = json[u"foundValue"].toString(),
+                     .foundValues = json[u"found"].toObject().toVariantMap(),
                      .fix = kSuggestedFixNames.key(json[u"fix"].toString(), SuggestedFix::None)};
     if (json.contains(u"used"))
         facts.isEncrypted = json[u"used"].toBool();

@@ -6,6 +6,7 @@
 #include <QJsonObject>
 #include <QMap>
 #include <QStringList>
+#include <QVariantMap>
 
 #include <optional>
 
@@ -23,8 +24,6 @@ enum class SuggestedFix : quint8 {
     Encrypt,
     EncryptWithNewDriver, ///< Does the same, and replaces a driver that is too old for that.
     UseOlderDriver,       ///< Returns to Connector/J 5.1, without encryption.
-    UseZnode,             ///< Enters ProbeFacts::foundValue as the ZooKeeper path of HBase.
-    UseHBaseMaster,       ///< Enters ProbeFacts::foundValue as the HBase master.
     CreateTables,         ///< Creates the product's missing tables.
     CreateDatabases,      ///< Creates the missing databases, for which the user has the privileges.
     RunSql, ///< An administrator must create the missing databases with SQL statements.
@@ -62,7 +61,9 @@ struct ProbeFacts {
     std::optional<QStringList> judgedDrivers = {};
     QString judgedDriverClass = {};
     bool wasDriverRun = false; ///< True if the driver of every node has connected.
-    QString foundValue = {};   ///< What the server has in place of the plan's value, for `fix`.
+    /// The values that the check has found and the plan lacks, by their plan keys. Each is a
+    /// QString or a QStringList. See foundvalues.h.
+    QVariantMap foundValues = {};
     SuggestedFix fix = SuggestedFix::None;
 };
 

@@ -58,7 +58,7 @@
 ]]>
         </ensure>
         <uncomment id="hbaseDb.master" part-of="hbaseDb" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='hbase.master']/value"
-                   value="${eventStore.hbaseMaster}" when="eventStore.isHBase eventStore.hbaseMaster" why="The HBase master"
+                   value="${eventStore.hbaseMaster}" when="eventStore.isHBase eventStore.hbaseMaster" why="The HBase master" effect="next-start"
                    trimmed="true" issue="import.hbase.master" what="the HBase master"/>
         <uncomment id="hbaseDb.quorum" part-of="hbaseDb" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='hbase.zookeeper.quorum']/value"
                    value="${eventStore.zookeeperQuorum}" default="localhost" when="eventStore.isHBase" why="The ZooKeeper quorum of HBase"

@@ -21,7 +21,7 @@ namespace das::tst_hadoopfiles {
 namespace {
 
 const QString kWholeCluster =
-    u"zk1.example.com:2182,zk2.example.com:2182,zk3.example.com:2182/hbase-unsecure zk1.example.com:60000 hdfs://analytics nn1.example.com:8020 nn2.example.com:8020"_s;
+    u"zk1.example.com:2182,zk2.example.com:2182,zk3.example.com:2182/hbase-unsecure hdfs://analytics nn1.example.com:8020 nn2.example.com:8020"_s;
 
 QString describe(const EventStorePlan &store)
 {
@@ -29,7 +29,7 @@ QString describe(const EventStorePlan &store)
                         store.hdfs} +
             store.nameNodes)
         .join(u' ')
-        .trimmed();
+        .simplified();
 }
 
 Result<HadoopSettings> settingsIn(const QString &text, const EventStorePlan &store = {})
@@ -135,7 +135,7 @@ private slots:
         const auto add = [](const char *name, const QString &properties, const QString &result) {
             QTest::newRow(name) << test::siteFile(properties.split(u' ')) << result;
         };
-        add("defaults", u"hbase.zookeeper.quorum=a"_s, u"a:2181/hbase a:16000"_s);
+        add("defaults", u"hbase.zookeeper.quorum=a"_s, u"a:2181/hbase"_s);
         add("no quorum", u"hbase.tmp.dir=/tmp"_s, u"The quorum of these files is localhost"_s);
         add("empty value", u"hbase.zookeeper.quorum=a hbase.zookeeper.quorum="_s,
             u"a:2181/hbase"_s);
@@ -146,10 +146,11 @@ private slots:
         add("unknown variable", u"hbase.zookeeper.quorum=${env.ZK}"_s, u"uses ${env.ZK}"_s);
         add("circle", u"hbase.zookeeper.quorum=${a} a=${a}"_s, u"refers to itself"_s);
         add("only HBase's folder", u"hbase.zookeeper.quorum=a hbase.rootdir=hdfs://nn:9000/hbase"_s,
-            u"a:16000 hdfs://nn:9000"_s);
+            u"/hbase hdfs://nn:9000"_s);
         add("old master", u"hbase.zookeeper.quorum=a hbase.master=hdfs://m:60000"_s,
             u"/hbase m:16000"_s);
-        add("invalid port", u"hbase.zookeeper.quorum=a hbase.master.port=x"_s,
+        add("invalid port",
+            u"hbase.zookeeper.quorum=a hbase.master.hostname=m hbase.master.port=x"_s,
             u"of hbase.master.port"_s);
         add("Kerberos", u"fs.defaultFS=hdfs://a:1 hadoop.security.authentication=Kerberos"_s,
             u"ask for Kerberos"_s);
@@ -178,7 +179,7 @@ private slots:
         const Result<HadoopSettings> settings = settingsIn(
             u"<property><name>hbase.zookeeper.quorum</name><value>a</value></property>"_s, store);
         QVERIFY_OK(settings);
-        QCOMPARE(describe(settings->store), u"a:2182/hbase-unsecure a:60000"_s);
+        QCOMPARE(describe(settings->store), u"a:2182/hbase-unsecure"_s);
     }
 
     void files_give_one_result_in_any_order_and_form()

@@ -88,7 +88,7 @@ private slots:
         m_folder = std::make_unique<QTemporaryDir>();
         m_plan = samplePlan(Pattern::MinimumHa, kSamplePackProductId);
         m_plan.source = writeSamplePack(m_folder->path()).value();
-        m_plan.deploymentSync.url = u"svn://127.0.0.1:1/das"_s; // A new password is tried there.
+        m_plan.deploymentSync.url = u"svn://svn.invalid/das"_s; // A new password is tried there.
         bundle({}, {"the bundles of", "nothing was compared"});
     }
 

@@ -46,6 +46,24 @@ class TestDatabaseTypes : public QObject {
     Q_OBJECT
 
 private slots:
+    void default_names_fit_every_version_of_oracle_and_stay_different()
+    {
+        ClusterPlan plan = planWithDatabaseType(u"oracle"_s);
+        plan.name = u"orders of the northern region"_s;
+        const QString first = suggestLocalDatabaseName(plan, 0);
+        const QString second = suggestLocalDatabaseName(plan, 1);
+        QVERIFY(first.size() == 30 && second.size() == 30 && first != second);
+    }
+
+    void sql_of_oracle_stops_at_an_error_and_ends_by_itself()
+    {
+        const ClusterPlan plan = planWithDatabaseType(u"oracle"_s);
+        const QString sql = createDatabasesSql(*profileById(plan.product), plan);
+        QVERIFY(sql.indexOf("WHENEVER SQLERROR EXIT FAILURE"_L1) < sql.indexOf("CREATE USER"_L1));
+        QCOMPARE(sql.count("IF user_count = 0 THEN"_L1), sql.count("CREATE USER"_L1));
+        QVERIFY(sql.endsWith("\nEXIT\n"_L1));
+    }
+
     void url_loses_its_secrets_and_nothing_else_data()
     {
         QTest::addColumn<QString>("url");
@@ -229,7 +247,7 @@ private slots:
                             u"'CREATE DATABASE \"userdb\" OWNER \"wso2\"' || COALESCE("_s,
                             u"-d userdb -v ON_ERROR_STOP=1 -f -"_s);
         verifySqlAndCommand("oracle", u"CREATE USER userdb IDENTIFIED BY"_s,
-                            u"@dbscripts/oracle.sql"_s);
+                            u"run_sqlplus userdb@//192.0.2.53:1521/das dbscripts/oracle.sql"_s);
         verifySqlAndCommand("sqlserver", u"N'CREATE LOGIN [wso2] WITH PASSWORD = '"_s,
                             u"sqlcmd -b"_s);
         verifySqlAndCommand("sqlserver", u"CREATE DATABASE [userdb] COLLATE"_s,
@@ -285,7 +303,7 @@ private slots:
         QVERIFY(scriptFor("mysql", u"jdbc:mysql:loadbalance://a.example:3307,b/{database}"_s)
                     .contains("\nmysql -h a.example -P 3307 "_L1));
         QVERIFY(scriptFor("oracle", u"jdbc:oracle:thin:@DASPROD"_s)
-                    .contains("\nsqlplus system@DASPROD @"_L1));
+                    .contains("\nsqlplus -L system@DASPROD @"_L1));
         const QString scriptForUrlWithoutHost =
             scriptFor("postgresql", u"jdbc:postgresql:{database}"_s);
         QVERIFY2(scriptForUrlWithoutHost.contains("\n# psql -h HOST "_L1),

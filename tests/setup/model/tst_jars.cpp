@@ -198,10 +198,11 @@ private slots:
         QVERIFY_OK(writeFakeMaven("exec /bin/sleep 60"));
         QCOMPARE(downloadPathOrError(true), u"stopped; nothing was changed"_s);
         QVERIFY_OK(writeFakeMaven("exit 1"));
-        QVERIFY(downloadPathOrError().startsWith("Maven failed"_L1));
-        QVERIFY_OK(writeFakeMaven(
-            "echo '[ERROR] transfer failed for https://repository.example'; exit 1"));
-        QVERIFY(downloadPathOrError().contains("check the network"_L1));
+        QVERIFY(downloadPathOrError().startsWith("Maven has failed"_L1));
+        QVERIFY_OK(writeFakeMaven("echo '[INFO] Scanning'; echo '[ERROR] Could not transfer a: "
+                                  "PKIX path building failed -> [Help 1]'; exit 1"));
+        QCOMPARE(downloadPathOrError(),
+                 u"Maven has failed: Could not transfer a: PKIX path building failed"_s);
         QVERIFY(!QFile::exists(jarDownloadFolder()));
         QVERIFY_OK(writeFakeMaven("printf abc >a-1.jar"));
         QCOMPARE(readFile(downloadPathOrError()).value_or(""), "abc");

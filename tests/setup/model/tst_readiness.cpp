@@ -152,12 +152,12 @@ private slots:
             QStringList{u"driver.jar"_s},
             u"a.Driver"_s,
             true,
-            u"/hbase-unsecure"_s,
+            {{u"eventStore/znodeParent"_s, u"/hbase-unsecure"_s}},
             SuggestedFix::RunSql};
         const QJsonObject json = QJsonDocument::fromJson(R"({
             "product": "MariaDB", "version": "10.11", "used": false,
             "present": ["a"], "missing": ["b", "c"], "notCreatable": ["c"], "tableCounts": {"a": 2},
-            "isAdminPasswordRight": false, "foundValue": "/hbase-unsecure",
+            "isAdminPasswordRight": false, "found": {"eventStore/znodeParent": "/hbase-unsecure"},
             "maxConnections": 151, "needed": 500, "others": 3, "advised": 600,
             "judgedDrivers": ["driver.jar"], "driverClass": "a.Driver", "wasDriverRun": true,
             "fix": "run-sql"})")

@@ -89,6 +89,7 @@ private slots:
         QTest::newRow("no version") << "Mode: standalone\n"_ba << u" standalone"_s;
         QTest::newRow("no quorum")
             << "This ZooKeeper instance is not currently serving requests\n"_ba << u"not serving"_s;
+        QTest::newRow("read-only") << "Mode: read-only\n"_ba << u"not serving"_s;
         QTest::newRow("not allowed")
             << "srvr is not executed because it is not in the whitelist.\n"_ba << u"error"_s;
         QTest::newRow("http") << "HTTP/1.1 400 Bad Request\r\n"_ba << u"error"_s;

@@ -268,29 +268,27 @@ private slots:
         QVERIFY(test::reportForCheck(reports, u"names"_s).summary.endsWith(u"hbase-new.invalid"_s));
     }
 
-    void name_resolving_to_another_address_is_a_warning()
+    void address_in_the_plan_counts_and_not_that_of_this_computer()
     {
         QVERIFY(writeTestZnode(
             u"/hbase/rs/localhost,%1,1450000000000"_s.arg(m_firstRegionServer.port()),
             test::regionServerZnodeData("1.1.2")));
         const QList<ProbeReport> reports = test::runProbeTask(
             hbaseProbeTask({u"127.0.0.1"_s}, {{u"localhost"_s, u"127.0.0.77"_s}}), 5s);
-        QVERIFY2(
-            test::reportForCheck(reports, u"names"_s).summary.contains(u"127.0.0.77 in the plan"_s),
-            qPrintable(test::formatReports(reports)));
-        QCOMPARE(test::reportForCheck(reports, u"names"_s).status, State::Warning);
+        QCOMPARE(test::reportForCheck(reports, u"names"_s).status, State::Passed);
     }
 
-    void old_versions_are_reported_data()
+    void versions_that_are_not_known_to_work_are_reported_data()
     {
         QTest::addColumn<QByteArray>("version");
         QTest::addColumn<QString>("expected");
         QTest::newRow("too old") << "1.0.3"_ba << u"version:warned"_s;
         QTest::newRow("just new enough") << "1.1.2"_ba << QString();
         QTest::newRow("version with a vendor suffix") << "1.2.0-cdh5.9.0"_ba << QString();
-        QTest::newRow("version not reported") << ""_ba << u"version:skipped"_s;
+        QTest::newRow("too new") << "3.0.0"_ba << u"version:warned"_s;
+        QTest::newRow("version not reported") << ""_ba << u"version:warned"_s;
     }
-    void old_versions_are_reported()
+    void versions_that_are_not_known_to_work_are_reported()
     {
         QFETCH(const QByteArray, version);
         for (const int port : {m_firstRegionServer.port(), m_secondRegionServer.port()})

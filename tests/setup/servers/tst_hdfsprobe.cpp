@@ -22,7 +22,8 @@ using ServerMode = test::FakeNameNode::ServerMode;
 
 namespace {
 
-QList<ProbeTask> hdfsTasksFor(const QString &hdfs, bool hasFileSystem = true)
+QList<ProbeTask> hdfsTasksFor(const QString &hdfs, bool hasFileSystem = true,
+                              const QString &serverUser = {})
 {
     ProductProfile profile;
     profile.traits.hasAnalyticsFileSystem = hasFileSystem;
@@ -30,6 +31,7 @@ QList<ProbeTask> hdfsTasksFor(const QString &hdfs, bool hasFileSystem = true)
     input.profile = &profile;
     input.plan.eventStore.kind = EventStoreKind::HBase;
     input.plan.eventStore.hdfs = hdfs;
+    input.plan.ssh.owner = serverUser;
     return probeTasks(input, ServiceId::Hdfs);
 }
 
@@ -64,9 +66,27 @@ private slots:
                               {u"replication"_s, 3},
                               {u"blockSize"_s, 134'217'728}}));
         // The connection test makes only these calls, and none of them changes anything.
-        QCOMPARE(server.calledMethodNames(),
-                 (QList<QByteArray>{"getFsStats", "versionRequest", "getServiceStatus",
-                                    "setSafeMode", "getServerDefaults", "getFileInfo"}));
+        QCOMPARE(
+            server.calledMethodNames(),
+            (QList<QByteArray>{"getFsStats", "versionRequest", "getServiceStatus", "setSafeMode",
+                               "getServerDefaults", "getFileInfo", "getFileInfo"}));
+    }
+
+    void writing_is_judged_for_the_user_who_runs_the_servers()
+    {
+        qputenv("HADOOP_USER_NAME", "analytics");
+        const FakeNameNode server({.dataFolderOwner = "analytics", .mode = 0755});
+        const auto writingAs = [&server](const QString &user) {
+            const QString url = u"hdfs://127.0.0.1:%1"_s.arg(server.port());
+            return test::reportForCheck(test::runProbeTask(hdfsTasksFor(url, true, user).first()),
+                                        u"writing"_s);
+        };
+        QCOMPARE(writingAs(u"analytics"_s).status, State::Passed);
+        const ProbeReport refusal = writingAs(u"wso2"_s);
+        QVERIFY(refusal.status == State::Warning && refusal.hint.endsWith("-chown wso2 /_data"_L1));
+        QCOMPARE(server.user(), "wso2");
+        QCOMPARE(writingAs({}).facts.foundValues, (QVariantMap{{u"ssh/owner"_s, u"analytics"_s}}));
+        qunsetenv("HADOOP_USER_NAME");
     }
 
     void each_problem_affects_only_its_own_check_data()

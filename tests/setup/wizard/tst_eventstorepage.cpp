@@ -189,13 +189,13 @@ void TestEventStorePage::hosts_table_shows_the_services_of_each_host()
     QCOMPARE(model->rowCount(), 3);
     QCOMPARE(model->index(0, 2).data().toString(), u"ZooKeeper, HBase master, NameNode"_s);
     QCOMPARE(model->index(2, 2).data().toString(), u"ZooKeeper"_s);
-    // Make the third host the only ZooKeeper server. In a new plan, the HBase master and the HDFS
-    // NameNode default to a ZooKeeper host, so they move to the third host too.
+
     fixture.session.update(u"x"_s, [](ClusterPlan &plan) {
         plan.eventStore.zookeeperQuorum = {plan.hosts[2].address};
+        plan.eventStore.regionServers = {plan.hosts[2].name + u":16020"_s};
     });
-    QCOMPARE(model->index(1, 2).data().toString(), QString());
-    QCOMPARE(model->index(2, 2).data().toString(), u"ZooKeeper, HBase master, NameNode"_s);
+    QCOMPARE(model->index(1, 0).data().toString(), fixture.session.plan().hosts.last().name);
+    QCOMPARE(model->index(1, 2).data().toString(), u"ZooKeeper, Region server"_s);
 }
 
 void TestEventStorePage::missing_host_name_or_address_is_reported()
@@ -227,7 +227,10 @@ void TestEventStorePage::hosts_are_edited_in_place()
 void TestEventStorePage::ranges_are_expanded_wherever_hosts_are_listed()
 {
     PageFixture fixture;
-    fixture.session.update({}, [](ClusterPlan &plan) { plan.hosts.clear(); });
+    fixture.session.update({}, [](ClusterPlan &plan) {
+        plan.hosts.clear();
+        plan.eventStore = {};
+    });
     fixture.fill("zookeeperQuorumEdit", u"zk[1,3-4]"_s);
     QCOMPARE(fixture.find<QLineEdit>("zookeeperQuorumEdit")->text(), u"zk1, zk3, zk4"_s);
     QAbstractItemModel *model = fixture.find<PlanTable>("hostsTable")->model();
@@ -335,7 +338,7 @@ void TestEventStorePage::hosts_model_stays_consistent()
     model.addOrUpdateHosts({{u"a"_s, {}}, {u"b"_s, {}}});
     QCOMPARE(model.rowCount(), 5);
     model.removeHosts({0, 3});
-    QCOMPARE(model.rowCount(), 3);
+    QCOMPARE(model.rowCount(), 4); // The quorum still names the first host.
     QCOMPARE(session.plan().hosts[2].name, u"b"_s);
 }
 

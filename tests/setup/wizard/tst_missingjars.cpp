@@ -121,7 +121,7 @@ private slots:
         QVERIFY(driver.wizard().goToStep(u"databases"_s));
         driver.waitForDetail(u"Driver: 1 jar is missing"_s);
         driver.click(u"downloadJarsButton"_s);
-        driver.waitForDetail(u"Maven cannot reach its repository"_s);
+        driver.waitForDetail(u"transfer failed for https://repository.example"_s);
         QVERIFY(driver.find(u"jarPagesButton"_s)->isVisible());
         QCOMPARE(driver.session().plan().connection().driverJar, QString());
     }

@@ -270,7 +270,7 @@ private slots:
         QCOMPARE(window.find<QLineEdit>(u"zookeeperQuorumEdit"_s)->text(), u"a, b, c"_s);
         QCOMPARE(store.zookeeperPort, 2182);
         QCOMPARE(window.find<QLineEdit>(u"znodeEdit"_s)->text(), u"/hbase-unsecure"_s);
-        QCOMPARE(store.hdfs, u"hdfs://a:9000"_s);
+        QCOMPARE(store.hdfs + store.hbaseMaster, QString());
     }
 
     void site_file_is_no_quorum()

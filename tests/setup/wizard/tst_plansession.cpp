@@ -163,16 +163,6 @@ private slots:
         const auto editPlan = [&session](const PlanSession::PlanEdit &edit) {
             session.update(u"x"_s, edit);
         };
-        editPlan([](ClusterPlan &plan) { plan.hosts = {{u"hdfs1"_s, u"10.0.0.1"_s}}; });
-        const EventStorePlan &store = session.plan().eventStore;
-        QCOMPARE(store.zookeeperQuorum, QStringList{u"hdfs1"_s});
-        QCOMPARE(store.hbaseMaster, u"hdfs1:16000"_s);
-        QCOMPARE(store.hdfs, u"hdfs://hdfs1:9000"_s);
-        editPlan([](ClusterPlan &plan) { plan.eventStore.hbaseMaster = u"master:16000"_s; });
-        editPlan([](ClusterPlan &plan) { plan.hosts[0].name = u"hdfs2"_s; });
-        QCOMPARE(store.zookeeperQuorum, QStringList{u"hdfs2"_s});
-        QCOMPARE(store.hbaseMaster, u"master:16000"_s);
-
         const auto firstNode = [&session] { return session.plan().nodes.first(); };
         QCOMPARE(firstNode().hostName, u"receiver1"_s);
         editPlan([](ClusterPlan &plan) { plan.nodes[0].ip = u"das1.example"_s; });

@@ -108,7 +108,7 @@ private slots:
             QCOMPARE(node.hostName, node.id);
             QCOMPARE(node.home, u"/opt/wso2das-3.0.0"_s);
         }
-        QCOMPARE(plan.eventStore.hbaseMaster, u"hbase1.example.com:16000"_s);
+        QCOMPARE(plan.eventStore.hbaseMaster, QString());
         QCOMPARE(plan.eventStore.hdfs, referencePlan.eventStore.hdfs);
         QCOMPARE(plan.eventStore.zookeeperQuorum.size(), 3);
         QCOMPARE(plan.deploymentSync.autoCommitNodeId, u"receiver1"_s);

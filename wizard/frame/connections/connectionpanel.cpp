@@ -3,11 +3,13 @@
 #include "base/plan/databases.h"
 #include "base/support/text.h"
 #include "frame/connections/connectionrows.h"
+#include "frame/session/foundvalueentry.h"
 #include "frame/session/plansession.h"
 #include "frame/steps/stepstatus.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/planissuelist.h"
 #include "frame/widgets/screenreader.h"
+#include "setup/services/foundvalues.h"
 #include "setup/services/probecatalog.h"
 
 #include <QAbstractSpinBox>
@@ -34,6 +36,8 @@ bool isTextField(const QWidget *widget)
     return qobject_cast<const QLineEdit *>(widget) != nullptr ||
            qobject_cast<const QAbstractSpinBox *>(widget) != nullptr;
 }
+
+constexpr QLatin1StringView kEnteredValuesRowId{"enteredValues"};
 
 /// Orders the rows: errors, other problems, what has passed, and the rest.
 int rankInList(const CheckRow &row)
@@ -281,7 +285,39 @@ QList<CheckRow> ConnectionPanel::testRows()
     if (std::ranges::any_of(tests, hasStoppedBeforeSignIn))
         rows.append(stoppedBeforeSignInRow(
             tests, !m_connectionTests.missingPasswordNames(m_serviceIds).isEmpty()));
-    return rows.isEmpty() ? QList<CheckRow>{untestedRow()} : rows;
+    return (rows.isEmpty() ? QList<CheckRow>{untestedRow()} : rows) + foundValueRows();
+}
+
+/// Returns a row for the found values that were entered, and one that offers those that no problem
+/// offers.
+QList<CheckRow> ConnectionPanel::foundValueRows()
+{
+    QList<CheckRow> rows;
+    FoundValueEntry &entry = m_session.foundValueEntry();
+    if (const QVariantMap entered = entry.enteredValues();
+        !entered.isEmpty() && m_serviceIds.testAnyFlags(kHadoopServices))
+        rows.append({kEnteredValuesRowId,
+                     State::Hint,
+                     tr("Found, and entered in the plan"),
+                     describeFoundValues(entered),
+                     {{tr("Undo"), u"undoFoundValuesButton"_s, [&entry] { entry.undo(); }}}});
+    QList<ProbeReport> reports = m_connectionTests.reports(m_serviceIds);
+    reports.removeIf(isProblemReport);
+    if (const QVariantMap found = foundValuesOf(m_session.plan(), reports); !found.isEmpty())
+        rows.append({u"foundValues"_s,
+                     State::Hint,
+                     tr("Found by the test"),
+                     describeFoundValues(found),
+                     {fixAction(fixThatEnters(found), u"enterFoundValuesButton"_s)}});
+    return rows;
+}
+
+CheckAction ConnectionPanel::fixAction(const Fix &fix, const QString &objectName)
+{
+    return {fix.label, objectName, [this, fix] {
+                m_session.update(fix.label, fix.apply);
+                startTests();
+            }};
 }
 
 QList<CheckAction> ConnectionPanel::problemActions(const ProbeReport &problem)
@@ -299,10 +335,7 @@ QList<CheckAction> ConnectionPanel::problemActions(const ProbeReport &problem)
     const Fix fix = fixSuggestedByTest(problem);
     if (!fix.apply)
         return {};
-    return {{fix.label, u"connectionFixButton"_s, [this, fix] {
-                 m_session.update(fix.label, fix.apply);
-                 startTests();
-             }}};
+    return {fixAction(fix, u"connectionFixButton"_s)};
 }
 
 CheckRow ConnectionPanel::untestedRow() const

@@ -61,6 +61,8 @@ private:
     CheckAction issueAction(const Issue &issue);
     QList<CheckRow> testRows();
     QList<CheckAction> problemActions(const ProbeReport &problem);
+    QList<CheckRow> foundValueRows();
+    CheckAction fixAction(const Fix &fix, const QString &objectName);
     CheckRow untestedRow() const;
     void announceChanges(const QList<CheckRow> &issues, bool hasTestEnded);
 

@@ -14,6 +14,7 @@ bool isSameProblem(const ProbeReport &a, const ProbeReport &b)
 {
     return a.service == b.service && a.check == b.check && a.status == b.status &&
            a.where == b.where && a.hint == b.hint && a.facts.fix == SuggestedFix::None &&
+           a.facts.foundValues.isEmpty() && b.facts.foundValues.isEmpty() &&
            advisedMaxConnections(a) == 0;
 }
 

@@ -13,6 +13,7 @@
 #include "frame/session/clusterkeys.h"
 #include "frame/session/connectiontests.h"
 #include "frame/session/deploymentstate.h"
+#include "frame/session/foundvalueentry.h"
 #include "frame/session/generatedpasswords.h"
 #include "frame/session/recentplans.h"
 #include "frame/session/rememberedpasswords.h"
@@ -112,6 +113,7 @@ PlanSession::PlanSession()
       m_clusterKeys(std::make_unique<ClusterKeys>(*this)),
       m_connectionTests(std::make_unique<ConnectionTests>(*this)),
       m_deploymentState(std::make_unique<DeploymentState>(*this)),
+      m_foundValueEntry(std::make_unique<FoundValueEntry>(*this)),
       m_sandbox(std::make_unique<SandboxRun>(*this))
 {
     connect(&m_undoStack, &QUndoStack::cleanChanged, this, &PlanSession::fileStateChanged);

@@ -22,6 +22,7 @@ namespace das {
 class ClusterKeys;
 class ConnectionTests;
 class DeploymentState;
+class FoundValueEntry;
 class GeneratedPasswords;
 class RememberedPasswords;
 class SandboxRun;
@@ -52,6 +53,7 @@ public:
     ClusterKeys &clusterKeys() const { return *m_clusterKeys; }
     ConnectionTests &connectionTests() const { return *m_connectionTests; }
     DeploymentState &deploymentState() const { return *m_deploymentState; }
+    FoundValueEntry &foundValueEntry() const { return *m_foundValueEntry; }
     SandboxRun &sandbox() const { return *m_sandbox; }
 
     const ClusterPlan &plan() const { return m_plan; }
@@ -183,6 +185,7 @@ private:
     std::unique_ptr<ClusterKeys> m_clusterKeys;
     std::unique_ptr<ConnectionTests> m_connectionTests;
     std::unique_ptr<DeploymentState> m_deploymentState;
+    std::unique_ptr<FoundValueEntry> m_foundValueEntry;
     std::unique_ptr<SandboxRun> m_sandbox;
 };
 

@@ -125,6 +125,10 @@ void changeConnectionType(ClusterPlan &plan, const QString &name, const Database
         if (&plan.connectionForDatabase(database) == &connection)
             adaptToDatabaseType(plan, database, sharedDatabase, oldType, type);
     }
+    if (&plan.connectionForDatabase(plan.databases.local) != &connection)
+        return;
+    for (NodePlan &node : plan.nodes)
+        node.database = databaseNameThatFits(node.database, type);
 }
 
 void clearRedundantCustomUrl(DatabaseConnection &connection)

@@ -70,15 +70,7 @@ void EventStoreInput::takeHadoopFiles(const SentInput &input,
     if (!settings)
         return m_bar.showFailure(settings.error());
     m_bar.take(input, [&] {
-        // The first step lets the session derive its proposals from the quorum. The second replaces
-        // them, even where the files confirm a value that the session has proposed earlier.
         m_session.update({}, [&](ClusterPlan &plan) { plan.eventStore = settings->store; });
-        m_session.update({}, [&](ClusterPlan &plan) {
-            if (settings->hasQuorum)
-                plan.eventStore.hbaseMaster = settings->store.hbaseMaster;
-            if (settings->hasFileSystem)
-                plan.eventStore.hdfs = settings->store.hdfs;
-        });
         TakenInput taken{
             .summary = files->fileNames().isEmpty()
                            ? Text::tr("Read from the pasted properties")
@@ -89,9 +81,7 @@ void EventStoreInput::takeHadoopFiles(const SentInput &input,
             taken.notes.append(describeQuorum(settings->store));
         else if (settings->store.zookeeperQuorum.isEmpty())
             taken.notes.append(Text::tr("The files name no ZooKeeper quorum. Add hbase-site.xml."));
-        const QString &hdfs = m_session.plan().eventStore.hdfs;
-        const bool isHdfsOnlyProposed = hdfs.isEmpty() || hdfs != settings->store.hdfs;
-        if (isHdfsOnlyProposed && usesHdfs(m_session.profile()))
+        if (settings->store.hdfs.isEmpty() && usesHdfs(m_session.profile()))
             taken.notes.append(Text::tr("The files name no HDFS. Add core-site.xml."));
         return taken;
     });

@@ -100,6 +100,7 @@ void EventStorePage::load(const ClusterPlan &plan)
                               tr("hbase-site.xml, core-site.xml and hdfs-site.xml, or their zip"));
     m_optionalHdfsRow->setVisible(!hasHdfs);
     m_dataFolderRow->setVisible(hasHdfs);
+    m_dataNodesRow->setVisible(hasHdfs);
     m_hdfsRow->setVisible(isHBase && hasHdfs);
     m_databaseRow->setVisible(!isHBase);
     m_retentionDaysRow->setExplanation(
@@ -112,11 +113,12 @@ void EventStorePage::load(const ClusterPlan &plan)
     // listed in the connection panel instead.
     QStringList settingPaths{u"hosts"_s, u"eventStore/kind"_s};
     if (!isHBase)
-        settingPaths.append({u"eventStore/hbaseMaster"_s, u"eventStore/zookeeperQuorum"_s,
+        settingPaths.append({u"eventStore/hbaseMaster"_s, u"eventStore/backupMasters"_s,
+                             u"eventStore/regionServers"_s, u"eventStore/zookeeperQuorum"_s,
                              u"eventStore/zookeeperPort"_s, u"eventStore/znodeParent"_s,
                              u"eventStore/hdfs"_s});
     if (!isHBase || !hasHdfs)
-        settingPaths.append(u"eventStore/dfsDataDir"_s);
+        settingPaths.append({u"eventStore/dfsDataDir"_s, u"eventStore/dataNodes"_s});
     m_connectionTestPanel->setIssueSettings(settingPaths);
     m_form->load(plan);
 }
@@ -181,18 +183,21 @@ void EventStorePage::addStoreKindCards()
     body()->addSpacing(Grid(this).lines(1.0 / 2));
 }
 
-void EventStorePage::addNameNodesRow()
+FormRow *EventStorePage::addServerListRow(const QString &key, QStringList EventStorePlan::*servers,
+                                          const QString &placeholder)
 {
-    const auto read = [](const ClusterPlan &plan) {
-        return plan.eventStore.nameNodes.join(u", "_s);
-    };
-    m_form->addAdvancedRow()->addLineEdit({.fieldKey = u"eventStore/nameNodes"_s,
-                                           .objectName = u"nameNodesEdit"_s,
-                                           .placeholder = tr("optional: host:port, host:port"),
-                                           .read = read,
-                                           .write = [](ClusterPlan &plan, const QString &text) {
-                                               plan.eventStore.nameNodes = splitHostNames(text);
-                                           }});
+    FormRow *row = m_form->addAdvancedRow();
+    row->addLineEdit(
+        {.fieldKey = u"eventStore/"_s + key,
+         .objectName = key + u"Edit"_s,
+         .placeholder = placeholder,
+         .read = [servers](
+                     const ClusterPlan &plan) { return (plan.eventStore.*servers).join(u", "_s); },
+         .write =
+             [servers](ClusterPlan &plan, const QString &text) {
+                 plan.eventStore.*servers = splitHostNames(text);
+             }});
+    return row;
 }
 
 void EventStorePage::addZooKeeperQuorumRow()
@@ -219,7 +224,8 @@ void EventStorePage::addZooKeeperQuorumRow()
 void EventStorePage::addAdvancedRows()
 {
     m_advancedSection =
-        m_form->addAdvancedSection(tr("ZooKeeper port and path, HBase master, host names"));
+        m_form->addAdvancedSection(tr("ZooKeeper port and path, Hadoop's servers, host names"));
+    const QString foundByTest = tr("found by the test");
     FormRow *row = m_form->addAdvancedRow();
     row->addSetting(u"eventStore/zookeeperPort"_s, u"zookeeperPortEdit"_s);
     row->addLineEdit({.fieldKey = u"eventStore/znodeParent"_s,
@@ -231,13 +237,17 @@ void EventStorePage::addAdvancedRows()
     m_form->addAdvancedRow()->addLineEdit({.fieldKey = u"eventStore/hbaseMaster"_s,
                                            .objectName = u"hbaseMasterEdit"_s,
                                            .width = kHostFieldWidthChars,
-                                           .placeholder = u"hbase1.example.com:16000"_s});
+                                           .placeholder = foundByTest});
+    addServerListRow(u"backupMasters"_s, &EventStorePlan::backupMasters, foundByTest);
+    addServerListRow(u"regionServers"_s, &EventStorePlan::regionServers, foundByTest);
     m_optionalHdfsRow = m_form->addAdvancedRow();
     m_optionalHdfsRow->addLineEdit({.fieldKey = u"eventStore/hdfs"_s,
                                     .objectName = u"optionalHdfsEdit"_s,
                                     .width = kNoWidthLimit,
                                     .placeholder = tr("optional: %1").arg("hdfs://host:port"_L1)});
-    addNameNodesRow();
+    addServerListRow(u"nameNodes"_s, &EventStorePlan::nameNodes,
+                     tr("optional: host:port, host:port"));
+    m_dataNodesRow = addServerListRow(u"dataNodes"_s, &EventStorePlan::dataNodes, foundByTest);
     m_dataFolderRow = m_form->addAdvancedRow();
     m_dataFolderRow->addLineEdit(
         {u"eventStore/dfsDataDir"_s, u"dfsDataDirEdit"_s, kDataFolderWidthChars});
@@ -258,8 +268,9 @@ void EventStorePage::setEventStoreKind(EventStoreKind kind)
     session().update(tr("change of the event store"), [kind](ClusterPlan &plan) {
         plan.eventStore.kind = kind;
         if (kind == EventStoreKind::Database && plan.databases.eventStore.name.isEmpty())
-            plan.databases.eventStore.name =
-                databaseNameInCluster(plan.name, eventStoreDatabase().defaultDatabaseName);
+            plan.databases.eventStore.name = databaseNameThatFits(
+                databaseNameInCluster(plan.name, eventStoreDatabase().defaultDatabaseName),
+                *plan.connection().type);
     });
 }
 

@@ -32,7 +32,8 @@ private:
     void connectInput();
     void addStoreKindCards();
     void addZooKeeperQuorumRow();
-    void addNameNodesRow();
+    FormRow *addServerListRow(const QString &key, QStringList EventStorePlan::*servers,
+                              const QString &placeholder);
     void addAdvancedRows();
     void addDatabaseRow();
     void setEventStoreKind(EventStoreKind kind);
@@ -50,6 +51,7 @@ private:
     QWidget *m_advancedSection = nullptr;
     FormRow *m_optionalHdfsRow = nullptr; ///< The NameNode of a product that does not use HDFS.
     FormRow *m_dataFolderRow = nullptr;
+    FormRow *m_dataNodesRow = nullptr;
     InputBar *m_inputBar;
     HostsPanel *m_hostsPanel;
     ConnectionPanel *m_connectionTestPanel = nullptr;

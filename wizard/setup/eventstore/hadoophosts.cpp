@@ -43,7 +43,10 @@ QList<HadoopHost> hadoopHosts(const ClusterPlan &plan, bool includeNameNode)
         return hosts;
     for (const HostAndPort &server : zooKeeperServers(store))
         addServiceToHost(hosts, server.name, Text::tr("ZooKeeper"));
-    addServiceToHost(hosts, readHost(store.hbaseMaster).name, Text::tr("HBase master"));
+    for (const QString &master : QStringList{store.hbaseMaster} + store.backupMasters)
+        addServiceToHost(hosts, readHost(master).name, Text::tr("HBase master"));
+    for (const QString &server : store.regionServers)
+        addServiceToHost(hosts, readHost(server).name, Text::tr("Region server"));
     for (const QUrl &url : includeNameNode ? nameNodeUrls(store) : QList<QUrl>())
         addServiceToHost(hosts, url.host(), Text::tr("NameNode"));
     return hosts;

@@ -32,6 +32,10 @@ QList<CheckId> databaseChecks()
 bool checkServerAcceptsConnections(ProbeRun &run, const DatabaseConnection &server,
                                    State statusIfDown = State::Error)
 {
+    if (usesNamedInstance(server)) {
+        run.skipRemainingChecks(Text::tr("Only the driver finds the port of a named instance"));
+        return false;
+    }
     if (ProbeSocket socket(run, server.host.trimmed(), server.port); !socket.connectToHost()) {
         const ProbeError fault = socket.fault(server.type->title);
         run.report(CheckId::Server, statusIfDown, fault.summary, fault.hint);
@@ -43,28 +47,68 @@ bool checkServerAcceptsConnections(ProbeRun &run, const DatabaseConnection &serv
     return true;
 }
 
+/// Reports what the driver has shown about a named instance, and returns false if that is a
+/// failure. The driver asks the browser service for its port (facts: databases, sql server).
+bool checkInstanceWasFound(ProbeRun &run, const DatabaseConnection &server,
+                           const DriverTest &driver)
+{
+    const QString name = server.host + u'\\' + server.instance;
+    if (!driver.reply && driver.missingDatabases.isEmpty()) {
+        run.report(CheckId::Server, State::NotChecked,
+                   Text::tr("Only the driver finds the port of a named instance"));
+    } else if (driver.reply && (driver.reply->kind == JdbcReply::Kind::Unreachable ||
+                                driver.reply->sqlState.startsWith("08"_L1))) {
+        run.failAndSkipRemaining(
+            CheckId::Server,
+            {driver.result.summary, Text::tr("Check the name of the instance, and that SQL Server "
+                                             "Browser responds at the UDP port 1434")},
+            Text::tr("Requires the server"));
+        return false;
+    } else {
+        run.report(CheckId::Server, State::Passed, Text::tr("%1 accepts connections").arg(name));
+    }
+    return true;
+}
+
 /// Tests an Oracle or SQL Server host through its JDBC driver only. The driver signs in, but does
 /// not look at the tables or the privileges. The tests of the other types use native clients.
 void testThroughJdbcOnly(ProbeRun &run, const ProbeInput &input)
 {
     const DatabaseConnection &server = input.plan.connection();
-    if (!checkServerAcceptsConnections(run, server))
+    if (!usesNamedInstance(server) && !checkServerAcceptsConnections(run, server))
         return;
     const DriverTest driver = testNodeDrivers(input, [&run](const ProbeInput &withDriver) {
         return testWithJdbcDriver(run, withDriver);
     });
-    const auto replyKind = driver.reply ? driver.reply->kind : JdbcReply::Kind::OtherFailure;
-    if (replyKind == JdbcReply::Kind::PasswordRefused)
+    if (usesNamedInstance(server) && !checkInstanceWasFound(run, server, driver))
+        return;
+    using enum JdbcReply::Kind;
+    const JdbcReply::Kind replyKind = driver.reply ? driver.reply->kind : OtherFailure;
+    if (replyKind == PasswordRefused || replyKind == PasswordExpired)
         return run.failAndSkipRemaining(
-            CheckId::SignIn, {driver.result.summary, Text::tr("Check the user and the password")},
+            CheckId::SignIn,
+            {driver.result.summary, replyKind == PasswordExpired
+                                        ? driver.result.hint
+                                        : Text::tr("Check the user and the password")},
             Text::tr("Requires the sign-in"));
-    if (replyKind == JdbcReply::Kind::Connected)
+    const QStringList &missing = driver.missingDatabases;
+    if (replyKind == Connected || !missing.isEmpty())
         run.report(CheckId::SignIn, State::Passed, Text::tr("The driver has signed in"));
     else
         run.report(CheckId::SignIn, State::NotChecked, Text::tr("Requires the driver"));
-    run.report(CheckId::Databases, State::NotChecked,
-               Text::tr("DAS Setup does not check the tables and privileges on %1")
-                   .arg(server.type->title));
+    if (missing.isEmpty())
+        run.report(CheckId::Databases, State::NotChecked,
+                   Text::tr("DAS Setup does not check the tables and privileges on %1")
+                       .arg(server.type->title));
+    else
+        run.report(
+            CheckId::Databases,
+            {.status = State::Warning,
+             .summary = Text::tr("These databases are missing, or closed to this user: %1")
+                            .arg(abbreviatedList(missing)),
+             .hint = Text::tr("An administrator must create them with SQL"),
+             .facts = {.databases = DatabaseInventory{.missing = missing, .notCreatable = missing},
+                       .fix = SuggestedFix::RunSql}});
     reportResult(run, CheckId::Driver, driver.result);
 }
 

@@ -4,10 +4,12 @@
 #include "setup/services/probecatalog.h"
 
 #include "base/support/text.h"
+#include "setup/services/foundvalues.h"
 #include "setup/services/hadoop/hadooprpc.h"
 #include "setup/services/hadoop/hbaseregistry.h"
 #include "setup/services/hadoop/zookeeperhandshake.h"
 #include "setup/services/hostaddress.h"
+#include "setup/services/nodenames.h"
 #include "setup/services/pings.h"
 #include "setup/services/probesocket.h"
 
@@ -54,85 +56,66 @@ ProbeError pingHBaseServer(ProbeRun &run, const HBaseServer &server, const Hadoo
         return {};
     if (exception == "AccessDeniedException"_L1)
         return {Text::tr("%1 requires Kerberos").arg(name),
-                Text::tr("DAS does not support Kerberos for HBase")};
+                Text::tr("DAS Setup does not set up or test Kerberos")};
     return {Text::tr("%1 is not ready yet: %2").arg(name, run.redacted(*exception)),
             Text::tr("Check its log. HBase waits while HDFS is in safe mode"),
             ProbeError::Kind::NotServing};
 }
 
-/// Reports the oldest HBase version among the region servers, and warns if it is older than 1.1.2
-/// (facts: event store, hbase).
+/// Reports the versions of the region servers, and warns unless the nodes' client is known to work
+/// with all of them (facts: event store, hbase).
 void checkHBaseVersion(ProbeRun &run, const HBaseRegistry &registry)
 {
+    const QString advice = Text::tr("DAS is known to work with HBase 1.1.2 to 2.6");
     if (registry.regionServerVersions.isEmpty())
-        return run.report(CheckId::Version, State::NotChecked,
-                          Text::tr("The HBase version is unknown"));
-    QStringList regionServerVersions = registry.regionServerVersions;
-    std::ranges::sort(regionServerVersions, {},
-                      [](const QString &text) { return QVersionNumber::fromString(text); });
-    const QString oldestVersion = run.redacted(regionServerVersions.first());
-    const bool isVersionTooOld =
-        QVersionNumber::fromString(oldestVersion) < QVersionNumber(1, 1, 2);
-    run.report(CheckId::Version,
-               {isVersionTooOld ? State::Warning : State::Passed,
-                Text::tr("HBase %1").arg(oldestVersion),
-                isVersionTooOld ? Text::tr("DAS needs HBase 1.1.2 or later") : QString(),
-                {},
-                {.version = oldestVersion}});
+        return run.report(CheckId::Version,
+                          registry.regionServers.isEmpty() ? State::NotChecked : State::Warning,
+                          Text::tr("The HBase version is unknown"), advice);
+    const auto number = [](const QString &text) { return QVersionNumber::fromString(text); };
+    const auto [oldest, newest] = std::ranges::minmax(registry.regionServerVersions, {}, number);
+    const bool isTooNew = number(newest) >= QVersionNumber(2, 7);
+    const bool isKnownToWork = !isTooNew && number(oldest) >= QVersionNumber(1, 1, 2);
+    const QString version = run.redacted(isTooNew ? newest : oldest);
+    run.report(CheckId::Version, {isKnownToWork ? State::Passed : State::Warning,
+                                  Text::tr("HBase %1").arg(version),
+                                  isKnownToWork ? QString() : advice,
+                                  {},
+                                  {.version = version}});
 }
 
-/// Checks that each HBase server's host name has an IP address, either from a DNS lookup on this
-/// computer or from the plan. Warns if the lookup and the plan disagree. If a name has no address
-/// at all, skips the remaining checks and returns false.
+/// Checks that the nodes will find the host name of each HBase server. If this computer cannot find
+/// one either, skips the remaining checks and returns false.
 bool checkHostNamesResolve(ProbeRun &run, const HBaseRegistry &registry)
 {
     const QStringList hostNames = registry.hosts();
-    // Element i receives the IP addresses that this computer finds for hostNames[i]. It stays empty
-    // if the DNS lookup fails.
-    QList<QStringList> resolvedAddresses(hostNames.size());
-    // The DNS lookups may use only half of the test's remaining time, so that a slow DNS server
-    // leaves time for the later checks.
-    const std::chrono::milliseconds dnsLookupTimeout(run.remainingMs() / 2);
-    runInParallel(hostNames.size(), [&](qsizetype i) {
-        resolvedAddresses[i] =
-            resolveName(hostNames.at(i), run.withSeparateTimeout(dnsLookupTimeout))
-                .value_or(QStringList());
-    });
-    QStringList unresolvedHostNames;
-    QStringList addressMismatchMessages;
-    for (qsizetype i = 0; i < hostNames.size(); ++i) {
-        // A failed lookup is acceptable if the plan gives an IP address for the host name, because
-        // the nodes will then find that address in their hosts files.
-        const QString plannedAddress = run.task().hosts.value(hostNames[i]);
-        if (plannedAddress.isEmpty() && resolvedAddresses[i].isEmpty())
-            unresolvedHostNames.append(hostNames[i]);
-        else if (!plannedAddress.isEmpty() && !resolvedAddresses[i].isEmpty() &&
-                 !resolvedAddresses[i].contains(plannedAddress))
-            addressMismatchMessages.append(
-                Text::tr("%1 is %2 on this computer, but %3 in the plan")
-                    .arg(hostNames[i], resolvedAddresses[i].join(", "_L1), plannedAddress));
-    }
+    // A slow DNS server must leave time for the later checks.
+    const ProbeRun lookUpRun =
+        run.withSeparateTimeout(std::chrono::milliseconds(run.remainingMs() / 2));
+    const NameLookUps lookUps = lookUpForNodes(hostNames, lookUpRun);
     const QVariantMap details{{u"names"_s, hostNames.join(", "_L1)}};
-    if (!unresolvedHostNames.isEmpty()) {
+    if (!lookUps.unresolved.isEmpty()) {
         run.failAndSkipRemaining(
             CheckId::Names,
             {Text::tr("HBase uses host names that this computer cannot resolve: %1")
-                 .arg(abbreviateList(unresolvedHostNames)),
+                 .arg(abbreviateList(lookUps.unresolved)),
              Text::tr("Enter their IP addresses under Host names")},
             Text::tr("The names do not resolve"), details);
         return false;
     }
-    if (!addressMismatchMessages.isEmpty())
-        run.report(
-            CheckId::Names, State::Warning, abbreviateList(addressMismatchMessages),
-            Text::tr("Correct the address under Host names, or in /etc/hosts on this computer"),
-            details);
-    else
-        run.report(CheckId::Names, State::Passed,
-                   Text::tr("The host names of the HBase servers resolve: %1")
-                       .arg(abbreviateList(hostNames)),
-                   {}, details);
+    CheckResult result = lookUps.warning().value_or(
+        CheckResult{.summary = Text::tr("The host names of the HBase servers resolve: %1")
+                                   .arg(abbreviateList(hostNames))});
+    result.details = details;
+    run.report(CheckId::Names, result);
     return true;
+}
+
+QStringList addressesOf(const QList<HBaseServer> &servers)
+{
+    QStringList addresses;
+    for (const HBaseServer &server : servers)
+        addresses.append(formatHostAndPort(server.host, server.port));
+    return addresses;
 }
 
 /// Returns whether `server` is the HBase master named in the plan. Compares the port, and the host
@@ -147,53 +130,54 @@ bool isMasterNamedInPlan(ProbeRun &run, const QString &plannedMaster, const HBas
     return planned.port == server.port && plannedAddress && address && *plannedAddress == *address;
 }
 
-QVariantMap masterDetails(const HBaseRegistry &registry)
+/// Returns the result for the active master, which has responded. The plan's master may have become
+/// a backup, but counts only if it can be reached.
+CheckResult compareMastersWithPlan(ProbeRun &run, const HBaseRegistry &registry,
+                                   const EventStorePlan &store)
 {
-    QStringList backupMasterNames;
-    for (const HBaseServer &server : registry.backupMasters)
-        backupMasterNames.append(formatHostAndPort(server.host, server.port));
-    return {{u"activeMaster"_s,
-             formatHostAndPort(registry.master.value().host, registry.master.value().port)},
-            {u"waitingMasters"_s, backupMasterNames.join(", "_L1)}};
+    const QString planned = store.hbaseMaster.trimmed();
+    QList<HBaseServer> masters = QList{registry.master.value()} + registry.backupMasters;
+    const QString active = addressesOf(masters).first();
+    const auto plannedMaster = std::ranges::find_if(masters, [&](const HBaseServer &server) {
+        return !planned.isEmpty() && isMasterNamedInPlan(run, planned, server) &&
+               (&server == &masters.first() ||
+                ProbeSocket(run, server.host, server.port).connectToHost());
+    });
+    const bool isPlanRight = plannedMaster != masters.end();
+    masters.erase(isPlanRight ? plannedMaster : masters.begin());
+    CheckResult result = withFoundServers(
+        {.summary = Text::tr("The active master is %1").arg(active),
+         .details = {{u"activeMaster"_s, active},
+                     {u"waitingMasters"_s, addressesOf(registry.backupMasters).join(", "_L1)}}},
+        u"eventStore/backupMasters"_s, addressesOf(masters), store.backupMasters);
+    if (isPlanRight)
+        return result;
+    result.facts.foundValues.insert(u"eventStore/hbaseMaster"_s, active);
+    if (!planned.isEmpty()) {
+        result.status = State::Warning;
+        result.summary =
+            Text::tr("The active master is %1, but the plan has %2").arg(active, planned);
+        result.hint = Text::tr("The firewall rules come from the plan");
+    }
+    return result;
 }
 
-/// Checks that the active HBase master responds, and that `plannedMaster` is that master or a
-/// standby. `plannedMaster` is "host:port", or empty if the plan names none.
-void checkHBaseMaster(ProbeRun &run, const HBaseRegistry &registry, const QString &plannedMaster)
+void checkHBaseMaster(ProbeRun &run, const HBaseRegistry &registry, const EventStorePlan &store)
 {
     if (!registry.master)
         return run.report(CheckId::Master, State::Error, Text::tr("HBase has no active master"),
                           Text::tr("Start it: bin/hbase-daemon.sh start master"));
-    const HBaseServer &master = *registry.master;
-    const QString name = formatHostAndPort(master.host, master.port);
-    // Wait for the HBase master for at most half of the test's remaining time. If the master hangs,
+    // Wait for the HBase masters for at most half of the test's remaining time. If one hangs,
     // there is then still time to test the region servers.
-    ProbeRun masterPingRun =
-        run.withSeparateTimeout(std::chrono::milliseconds(run.remainingMs() / 2));
-    if (const ProbeError fault = pingHBaseServer(masterPingRun, master, kMasterPingMethod);
-        !fault.summary.isEmpty())
-        return run.report(CheckId::Master, State::Error, fault.summary, fault.hint,
-                          masterDetails(registry));
-    const auto isPlanned = [&](const HBaseServer &server) {
-        return isMasterNamedInPlan(run, plannedMaster, server);
-    };
-    if (plannedMaster.isEmpty() || isPlanned(master) ||
-        std::ranges::any_of(registry.backupMasters, isPlanned))
-        return run.report(CheckId::Master, State::Passed,
-                          Text::tr("The active master is %1").arg(name), {},
-                          masterDetails(registry));
-    run.report(
-        CheckId::Master,
-        {.status = State::Warning,
-         .summary =
-             Text::tr("The active master is %1, but the plan has %2").arg(name, plannedMaster),
-         .hint =
-             Text::tr("Enter the active master, so that the firewall rules let the nodes reach it"),
-         .details = masterDetails(registry),
-         .facts = {.foundValue = name, .fix = SuggestedFix::UseHBaseMaster}});
+    ProbeRun masterRun = run.withSeparateTimeout(std::chrono::milliseconds(run.remainingMs() / 2));
+    const ProbeError fault = pingHBaseServer(masterRun, *registry.master, kMasterPingMethod);
+    CheckResult result = compareMastersWithPlan(masterRun, registry, store);
+    if (!fault.summary.isEmpty())
+        result = {State::Error, fault.summary, fault.hint, result.details};
+    run.report(CheckId::Master, result);
 }
 
-void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
+void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry, const EventStorePlan &store)
 {
     const QList<HBaseServer> &servers = registry.regionServers;
     const QString safeModeHint =
@@ -227,11 +211,16 @@ void checkRegionServers(ProbeRun &run, const HBaseRegistry &registry)
         return run.report(CheckId::RegionServers, State::Warning,
                           Text::tr("Not all region servers were tested, because the time was up"),
                           Text::tr("Allow more time for the test"));
-    run.report(CheckId::RegionServers, failureSummaries.isEmpty() ? State::Passed : State::Error,
-               failureSummaries.isEmpty()
-                   ? Text::tr("%n region servers are running", nullptr, int(servers.size()))
-                   : abbreviateList(failureSummaries),
-               hint, {{u"regionServers"_s, servers.size()}});
+    const QVariantMap details{{u"regionServers"_s, servers.size()}};
+    if (!failureSummaries.isEmpty())
+        return run.report(CheckId::RegionServers, State::Error, abbreviateList(failureSummaries),
+                          hint, details);
+    run.report(
+        CheckId::RegionServers,
+        withFoundServers(
+            {.summary = Text::tr("%n region servers are running", nullptr, int(servers.size())),
+             .details = details},
+            u"eventStore/regionServers"_s, addressesOf(servers), store.regionServers));
 }
 
 /// Checks that `user`, who runs the servers, may use the tables. A missing grant is only a warning,
@@ -274,8 +263,8 @@ void testHBase(ProbeRun &run, const EventStorePlan &store, const QString &user)
     checkHBasePrivileges(run, *registry, user);
     if (!checkHostNamesResolve(run, *registry))
         return;
-    checkHBaseMaster(run, *registry, store.hbaseMaster.trimmed());
-    checkRegionServers(run, *registry);
+    checkHBaseMaster(run, *registry, store);
+    checkRegionServers(run, *registry, store);
 }
 
 } // namespace

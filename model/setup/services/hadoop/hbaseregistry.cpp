@@ -47,8 +47,7 @@ CheckResult zooKeeperErrorResult(const Error &error, const ZooKeeperSession &ses
 {
     if (session.wasAccessDenied())
         return {State::Error, Text::tr("HBase requires Kerberos"),
-                Text::tr("DAS does not support it. Use an HBase whose "
-                         "hbase.security.authentication is simple")};
+                Text::tr("DAS Setup does not set up or test Kerberos")};
     return {State::Error, error.message, Text::tr("Check the ZooKeeper logs")};
 }
 
@@ -76,8 +75,8 @@ CheckResult missingParentZnodeResult(ZooKeeperSession &session, const QString &p
             {},
             candidateParentZnodes.size() > 1
                 ? ProbeFacts()
-                : ProbeFacts{.foundValue = candidateParentZnodes.first(),
-                             .fix = SuggestedFix::UseZnode}};
+                : ProbeFacts{.foundValues = {
+                                 {u"eventStore/znodeParent"_s, candidateParentZnodes.first()}}}};
 }
 
 QList<HBaseServer> parseServerNames(const QStringList &names)

@@ -7,8 +7,11 @@
 #include "setup/services/pings.h"
 
 #include "base/plan/hdfs.h"
+#include "base/support/shellquote.h"
 #include "base/support/text.h"
 #include "namenode.pb.h"
+#include "setup/rules/ruletools.h"
+#include "setup/services/foundvalues.h"
 
 #include <QLocale>
 #include <QUrl>
@@ -99,8 +102,7 @@ ProbeError findFatalErrorInReply(const HadoopReply &reply, const ProbeRun &run,
     if (reply.failedWithException("AccessControlException"_L1) &&
         reply.message.contains("SIMPLE authentication is not enabled"_L1))
         return {Text::tr("%1 requires Kerberos").arg(server),
-                Text::tr("DAS does not support it. Use a cluster whose "
-                         "hadoop.security.authentication is simple")};
+                Text::tr("DAS Setup does not set up or test Kerberos")};
     if (reply.rpcErrorCode == kNoSuchProtocolError)
         return {Text::tr("%1 is a Hadoop server, but not a NameNode").arg(server),
                 Text::tr("Enter the host and port of fs.defaultFS in core-site.xml")};
@@ -131,12 +133,13 @@ void reportNameNodeVersion(ProbeRun &run, NameNode &nameNode, const HadoopReply 
         return run.report(CheckId::Server, State::Passed,
                           Text::tr("A NameNode. Only its superuser can see the version"), {},
                           details);
-    // DAS needs Hadoop 2.6.0 or later (facts: event store, hdfs).
-    const bool isVersionTooOld = QVersionNumber::fromString(versionText) < QVersionNumber(2, 6);
+    // The facts have the versions (facts: event store, hdfs).
+    const QVersionNumber number = QVersionNumber::fromString(versionText);
+    const bool isKnownToWork = number >= QVersionNumber(2, 6) && number.majorVersion() <= 3;
     run.report(CheckId::Server,
-               {isVersionTooOld ? State::Warning : State::Passed,
+               {isKnownToWork ? State::Passed : State::Warning,
                 Text::tr("A NameNode of Hadoop %1").arg(versionText),
-                isVersionTooOld ? Text::tr("DAS needs Hadoop 2.6.0 or later") : QString(),
+                isKnownToWork ? QString() : Text::tr("DAS is known to work with Hadoop 2.6.0 to 3"),
                 details,
                 {.version = versionText}});
 }
@@ -266,43 +269,60 @@ void checkStorageCapacity(ProbeRun &run, NameNode &nameNode, const wire::FsStats
                freeSpaceResult.hint, details);
 }
 
-/// Checks that the user may write to /_data, where DAS 3.0.0 stores its search indexes. If that
-/// folder does not exist yet, checks the HDFS root folder instead.
-void checkWritePermission(ProbeRun &run, NameNode &nameNode)
+struct HdfsFolder {
+    QString path;
+    QString owner;
+    quint32 mode = 0;
+};
+
+std::optional<HdfsFolder> readHdfsFolder(const ProbeRun &run, NameNode &nameNode,
+                                         const QString &path)
+{
+    wire::PathRequest request;
+    request.set_path(path.toStdString());
+    const auto reply = parseReplyBody<wire::FileStatusReply>(
+        nameNode.call(kFileInfoRpcMethod, QByteArray::fromStdString(request.SerializeAsString())));
+    if (!reply || !reply->has_file())
+        return std::nullopt;
+    return HdfsFolder{.path = path,
+                      .owner = run.redacted(QString::fromStdString(reply->file().owner())),
+                      .mode = reply->file().permission().mode()};
+}
+
+/// Checks that `user`, who runs the servers, may write to /_data, where DAS 3.0.0 stores its search
+/// indexes, or else may create that folder. If the plan names no user, the owner of /_data is found
+/// as that user, unless it is the superuser, who owns the root folder.
+void checkWritePermission(ProbeRun &run, NameNode &nameNode, const QString &user)
 {
     constexpr quint32 kOwnerWriteBit = 0200;
     constexpr quint32 kOthersWriteBit = 0002;
-    QString path = kDasSearchIndexFolder;
-    std::optional<wire::FileStatusReply> reply;
-    for (const QString &folder : {kDasSearchIndexFolder, u"/"_s}) {
-        wire::PathRequest request;
-        request.set_path(folder.toStdString());
-        path = folder;
-        reply = parseReplyBody<wire::FileStatusReply>(nameNode.call(
-            kFileInfoRpcMethod, QByteArray::fromStdString(request.SerializeAsString())));
-        if (reply && reply->has_file())
-            break;
-    }
-    if (!reply || !reply->has_file())
+    const std::optional<HdfsFolder> root = readHdfsFolder(run, nameNode, u"/"_s);
+    const std::optional<HdfsFolder> index = readHdfsFolder(run, nameNode, kDasSearchIndexFolder);
+    const std::optional<HdfsFolder> &folder = index ? index : root;
+    if (!folder)
         return run.report(CheckId::Writing, State::NotChecked,
                           Text::tr("The NameNode does not show the permissions"));
-    const QString owner = run.redacted(QString::fromStdString(reply->file().owner()));
-    const quint32 permissionBits = reply->file().permission().mode();
-    const QVariantMap details{
-        {u"folder"_s, path}, {u"owner"_s, owner}, {u"mode"_s, qint64(permissionBits)}};
-    const QString user = NameNode::user();
-    if ((permissionBits & kOthersWriteBit) != 0 ||
-        (owner == user && (permissionBits & kOwnerWriteBit) != 0))
+    const auto &[path, owner, mode] = *folder;
+    const QVariantMap details{{u"folder"_s, path}, {u"owner"_s, owner}, {u"mode"_s, qint64(mode)}};
+    const bool mayOwnerWrite = (mode & kOwnerWriteBit) != 0;
+    if ((mode & kOthersWriteBit) != 0)
+        return run.report(CheckId::Writing, State::Passed,
+                          Text::tr("Every user can write to %1").arg(path), {}, details);
+    if (owner == user && mayOwnerWrite)
         return run.report(CheckId::Writing, State::Passed,
                           Text::tr("%1 can write to %2").arg(user, path), {}, details);
-    run.report(CheckId::Writing, State::Warning,
-               Text::tr("Only %1 can write to %2, where DAS stores its indexes").arg(owner, path),
-               path == kDasSearchIndexFolder
-                   ? Text::tr("Run DAS as %1 on every node, or with HADOOP_USER_NAME=%1").arg(owner)
-                   : Text::tr("As %1, with the user who runs DAS on every node: hdfs dfs -mkdir "
-                              "/_data; hdfs dfs -chown USER /_data")
-                         .arg(owner),
-               details);
+    const QString summary =
+        Text::tr("Only %1 can write to %2, where DAS stores its indexes").arg(owner, path);
+    if (user.isEmpty() && mayOwnerWrite && root && owner != root->owner)
+        return run.report(
+            CheckId::Writing,
+            {State::Passed, summary, {}, details, {.foundValues = {{u"ssh/owner"_s, owner}}}});
+    run.report(
+        CheckId::Writing, State::Warning, summary,
+        Text::tr("As the superuser of HDFS, give the folder to the user who runs the servers: %1")
+            .arg(u"hdfs dfs -mkdir -p /_data && hdfs dfs -chown %1 /_data"_s.arg(
+                user.isEmpty() ? u"wso2"_s : shellQuoted(user))),
+        details);
 }
 
 /// Returns the addresses of the DataNodes that report to the NameNode, or an empty list if its web
@@ -325,7 +345,8 @@ QStringList addressesOfLiveDataNodes(ProbeRun &run, const NameNodeAddress &targe
 
 /// Checks that each DataNode accepts connections at its registered address, because the nodes
 /// exchange file data directly with the DataNodes.
-void checkDataNodesReachable(ProbeRun &run, const NameNodeAddress &target)
+void checkDataNodesReachable(ProbeRun &run, const NameNodeAddress &target,
+                             const QStringList &plannedDataNodes)
 {
     const QStringList dataNodeAddresses = addressesOfLiveDataNodes(run, target);
     if (dataNodeAddresses.isEmpty())
@@ -335,15 +356,21 @@ void checkDataNodesReachable(ProbeRun &run, const NameNodeAddress &target)
     runInParallel(dataNodeAddresses.size(), [&](qsizetype i) {
         const HostAndPort dataNode = readHost(dataNodeAddresses.at(i));
         ProbeSocket socket(run, dataNode.name, dataNode.port);
-        if (!socket.connectToHost())
+        if (run.task().areNodesElsewhere && isLoopback(dataNode.name))
+            failureSummaries[i] =
+                Text::tr("%1 is a different host on each node").arg(dataNode.name);
+        else if (!socket.connectToHost())
             failureSummaries[i] = socket.fault(u"HDFS"_s).summary;
     });
     failureSummaries.removeAll(QString());
     const QVariantMap details{{u"dataNodes"_s, dataNodeAddresses.join(", "_L1)}};
     if (failureSummaries.isEmpty())
-        return run.report(CheckId::DataNodes, State::Passed,
-                          Text::tr("Accept connections: %1").arg(dataNodeAddresses.join(", "_L1)),
-                          {}, details);
+        return run.report(
+            CheckId::DataNodes,
+            withFoundServers(
+                {.summary = Text::tr("Accept connections: %1").arg(dataNodeAddresses.join(", "_L1)),
+                 .details = details},
+                u"eventStore/dataNodes"_s, dataNodeAddresses, plannedDataNodes));
     run.report(CheckId::DataNodes, State::Error, failureSummaries.join(", "_L1),
                Text::tr("Open the firewall. If a DataNode joined as 127.0.0.1, correct its hosts "
                         "file and restart it"),
@@ -351,12 +378,12 @@ void checkDataNodesReachable(ProbeRun &run, const NameNodeAddress &target)
 }
 
 void testNameNode(ProbeRun &run, const NameNodeAddress &target,
-                  const QList<NameNodeAddress> &others)
+                  const QList<NameNodeAddress> &others, const ClusterPlan &plan)
 {
     // Give the NameNode calls 80% of the test's time limit. If they time out, the remaining time is
     // used to check whether the user entered the NameNode's web port instead of its RPC port.
     ProbeRun shortTimeoutRun = run.withSeparateTimeout(run.budget() * 4 / 5);
-    NameNode nameNode(shortTimeoutRun, target.host, target.port);
+    NameNode nameNode(shortTimeoutRun, target.host, target.port, plan.ssh.owner);
     const ProbeResult<HadoopReply> stats = nameNode.call(kFileSystemStatisticsRpcMethod);
     if (reportSpareNameNode(run, stats, others))
         return;
@@ -372,8 +399,8 @@ void testNameNode(ProbeRun &run, const NameNodeAddress &target,
     checkSafeMode(run, nameNode);
     checkStorageCapacity(run, nameNode,
                          parseReplyBody<wire::FsStats>(stats).value_or(wire::FsStats()));
-    checkWritePermission(run, nameNode);
-    checkDataNodesReachable(run, target);
+    checkWritePermission(run, nameNode, plan.ssh.owner);
+    checkDataNodesReachable(run, target, plan.eventStore.dataNodes);
 }
 
 } // namespace
@@ -401,7 +428,9 @@ QList<ProbeTask> hdfsTestTasks(const ProbeInput &input)
                        CheckId::Writing, CheckId::DataNodes},
                       plannedHostAddresses(input.plan),
                       {},
-                      [target, others](ProbeRun &run) { testNameNode(run, target, others); }});
+                      [target, others, plan = input.plan](ProbeRun &run) {
+                          testNameNode(run, target, others, plan);
+                      }});
     }
     return tasks;
 }

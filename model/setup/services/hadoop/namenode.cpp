@@ -51,19 +51,11 @@ QList<DataNode> fetchDataNodes(ProbeRun &run, const QString &host, int port)
     return parseDataNodes(socket.read(kMaxJmxResponseBytes));
 }
 
-QString NameNode::user()
-{
-    for (const char *variable : {"HADOOP_USER_NAME", "USER"}) {
-        if (const QString user = qEnvironmentVariable(variable); !user.isEmpty())
-            return user;
-    }
-    return u"das-setup"_s;
-}
-
-NameNode::NameNode(ProbeRun &run, const QString &host, int port)
+NameNode::NameNode(ProbeRun &run, const QString &host, int port, const QString &user)
     : m_run(run),
       m_socket(run, host, port),
-      m_hostAndPort(formatHostAndPort(host, port))
+      m_hostAndPort(formatHostAndPort(host, port)),
+      m_user(user.isEmpty() ? u"das-setup"_s : user)
 {
 }
 
@@ -74,7 +66,7 @@ ProbeResult<HadoopReply> NameNode::call(const HadoopRpcMethod &method, const QBy
     if (callId == 0) {
         if (!m_socket.connectToHost())
             return failWithSocketError();
-        bytes.prepend(encodeHadoopHandshake(user(), method.protocol));
+        bytes.prepend(encodeHadoopHandshake(m_user, method.protocol));
     }
     if (m_socket.failure() != SocketFailure::None || !m_socket.write(bytes))
         return failWithSocketError();

@@ -29,14 +29,12 @@ QList<DataNode> fetchDataNodes(ProbeRun &run, const QString &host, int port);
 /// A client for the RPC port of an HDFS NameNode. It connects on the first call.
 class NameNode {
 public:
-    NameNode(ProbeRun &run, const QString &host, int port);
+    /// `user` is the name for the calls, which HDFS takes on trust.
+    NameNode(ProbeRun &run, const QString &host, int port, const QString &user = {});
 
     /// Calls `method` and returns the reply, which may itself report an error. Fails if the server
     /// cannot be reached, does not respond in time, or does not use a supported Hadoop RPC version.
     ProbeResult<HadoopReply> call(const HadoopRpcMethod &method, const QByteArray &request = {});
-    /// Returns the user name for the calls. As in Hadoop's own client, it is HADOOP_USER_NAME or
-    /// else the user who runs this program.
-    static QString user();
     /// Returns whether the host name could not be resolved.
     bool isHostUnresolved() const { return m_socket.failure() == SocketFailure::NoAddress; }
     /// Returns whether the server accepted the connection but sent nothing.
@@ -54,6 +52,7 @@ private:
     ProbeRun &m_run;
     ProbeSocket m_socket;
     QString m_hostAndPort;
+    QString m_user;
     int m_nextCallId = 0;
 };
 

@@ -13,6 +13,7 @@ namespace das {
 
 namespace {
 
+constexpr QLatin1StringView kReadOnlyMode{"read-only"};
 constexpr int kRequestedSessionTimeoutMs = 4000;
 constexpr qsizetype kSessionPasswordSize = 16;
 /// The size of a connect response before ZooKeeper 3.4, in bytes: protocol version (4), timeout
@@ -31,17 +32,13 @@ QByteArray closeSessionRequest()
            bigEndianBytes(kCloseSessionOpcode);
 }
 
-/// Returns true if the ZooKeeper server reports "not serving requests", which means that it has not
-/// joined a quorum.
-bool lacksQuorum(ProbeRun &run, const QString &host, int port)
+/// Returns the error of a server that has `status`, and therefore no quorum.
+ProbeError noQuorumError(const QString &server, const ZooKeeperStatus &status)
 {
-    const Result<ZooKeeperStatus> status = queryZooKeeperStatus(run, host, port);
-    return status && !status->isServingRequests;
-}
-
-ProbeError noQuorumError(const QString &server)
-{
-    return {Text::tr("The ZooKeeper server %1 has no quorum, or is still starting").arg(server),
+    return {(status.mode == kReadOnlyMode
+                 ? Text::tr("The ZooKeeper server %1 is read-only, because it has no quorum")
+                 : Text::tr("The ZooKeeper server %1 has no quorum, or is still starting"))
+                .arg(server),
             Text::tr("Start the other ZooKeeper servers, and check the server lines in zoo.cfg"),
             ProbeError::Kind::NotServing};
 }
@@ -95,7 +92,8 @@ Result<ZooKeeperStatus> parseZooKeeperStatus(const QByteArray &response)
     const QRegularExpressionMatch modeMatch = modePattern.match(text);
     if (!modeMatch.hasMatch())
         return fail(Text::tr("it does not respond to srvr"));
-    return ZooKeeperStatus{true, versionPattern.match(text).captured(1), modeMatch.captured(1)};
+    return ZooKeeperStatus{modeMatch.captured(1) != kReadOnlyMode,
+                           versionPattern.match(text).captured(1), modeMatch.captured(1)};
 }
 
 ProbeResult<QString> performZooKeeperHandshake(ProbeRun &run, const QString &host, int port)
@@ -124,8 +122,11 @@ ProbeResult<QString> performZooKeeperHandshake(ProbeRun &run, const QString &hos
             ProbeError{Text::tr("%1 is not a ZooKeeper server: %2")
                            .arg(target, describeUnexpectedResponse(firstResponseBytes, run)),
                        Text::tr("Check the port. ZooKeeper's clientPort is usually 2181")});
-    if (socket.failure() == SocketFailure::Closed && lacksQuorum(run, host, port))
-        return std::unexpected(noQuorumError(target));
+    if (socket.failure() == SocketFailure::Closed) {
+        if (const Result<ZooKeeperStatus> status = queryZooKeeperStatus(run, host, port);
+            status && !status->isServingRequests)
+            return std::unexpected(noQuorumError(target, *status));
+    }
     return std::unexpected(socket.fault(u"ZooKeeper"_s));
 }
 
@@ -145,7 +146,7 @@ ProbeError pingZooKeeper(ProbeRun &run, const QString &host, int port)
     // log.
     if (const Result<ZooKeeperStatus> status = queryZooKeeperStatus(run, host, port))
         return status->isServingRequests ? ProbeError()
-                                         : noQuorumError(formatHostAndPort(host, port));
+                                         : noQuorumError(formatHostAndPort(host, port), *status);
     const ProbeResult<QString> handshake = performZooKeeperHandshake(run, host, port);
     return handshake ? ProbeError() : handshake.error();
 }

@@ -17,7 +17,7 @@ struct ZooKeeperStatus {
     bool isServingRequests = false;
     /// The ZooKeeper version, such as "3.4.13".
     QString version;
-    /// The role of the server: "leader", "follower", "observer" or "standalone".
+    /// The role of the server: "leader", "follower", "observer", "standalone" or "read-only".
     QString mode;
 
     bool operator==(const ZooKeeperStatus &) const = default;

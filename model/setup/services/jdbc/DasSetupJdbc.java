@@ -27,6 +27,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Properties;
+import java.util.TimeZone;
 
 /**
  * Opens datasources with the JDBC driver on the class path, as a WSO2 server does.
@@ -34,8 +36,9 @@ import java.util.List;
  * The two arguments are the paths of the node's keystore and truststore, which need not exist. The
  * working directory must be private and temporary. The standard input has one Base64-encoded value
  * per line: the password of the keystore, the driver class, the validation query, a query whose
- * second column is the TLS version or nothing, then URL, user and password of each datasource, and
- * finally an empty line. jdbchelper.cpp writes that input, and reads the output.
+ * second column is the TLS version or nothing, the servers' time zone or nothing, then URL, user and
+ * password of each datasource, and finally an empty line.
+ * jdbchelper.cpp writes that input, and reads the output.
  *
  * The program prints one line per datasource, and ends after the first failure, because a server may
  * lock a user after several refused passwords. It must compile to a single class file.
@@ -56,6 +59,10 @@ public final class DasSetupJdbc {
         String driver = readValue(input);
         String validationQuery = readValue(input);
         String tlsQuery = readValue(input);
+        String timeZone = readValue(input);
+        if (!timeZone.isEmpty()) {
+            TimeZone.setDefault(TimeZone.getTimeZone(timeZone)); // Some drivers send it to the server.
+        }
         List<String[]> sources = new ArrayList<>();
         for (String url = readValue(input); !url.isEmpty(); url = readValue(input)) {
             sources.add(new String[] {url, readValue(input), readValue(input)});
@@ -174,11 +181,16 @@ public final class DasSetupJdbc {
     private static String testConnection(String driver, String validationQuery, String tlsQuery, String[] source) {
         try {
             loadDriver(driver);
-            try (Connection connection = DriverManager.getConnection(source[0], source[1], source[2]);
+            Properties properties = new Properties();
+            properties.setProperty("user", source[1]);
+            properties.setProperty("password", source[2]);
+            if (source[0].startsWith("jdbc:sqlserver:")) {
+                properties.setProperty("connectRetryCount", "0"); // The driver would wait for a missing database.
+            }
+            try (Connection connection = DriverManager.getConnection(source[0], properties);
                     Statement statement = connection.createStatement()) {
                 statement.execute(validationQuery);
-                ResultSet tls = tlsQuery.isEmpty() ? null : statement.executeQuery(tlsQuery);
-                String tlsVersion = tls != null && tls.next() ? tls.getString(2) : "";
+                String tlsVersion = queryTlsVersion(statement, tlsQuery);
                 DatabaseMetaData metadata = connection.getMetaData();
                 return joinFields("ok", metadata.getDatabaseProductName(), metadata.getDatabaseProductVersion(),
                         metadata.getDriverVersion(), tlsVersion);
@@ -186,10 +198,20 @@ public final class DasSetupJdbc {
         } catch (SQLException e) {
             boolean isMissingOnPostgreSql = "3D000".equals(e.getSQLState());
             boolean isMissingOnMySql = "42000".equals(e.getSQLState()) && e.getErrorCode() == 1049;
-            return isMissingOnPostgreSql || isMissingOnMySql ? joinFields("missing")
+            boolean isMissingOnSqlServer = source[0].startsWith("jdbc:sqlserver:") && e.getErrorCode() == 4060;
+            return isMissingOnPostgreSql || isMissingOnMySql || isMissingOnSqlServer ? joinFields("missing")
                     : describeFailure(e, e.getSQLState(), e.getErrorCode());
         } catch (Exception | LinkageError e) {
             return describeFailure(e, "", 0);
+        }
+    }
+
+    /** Returns the TLS version of the session, or nothing if it has none or the server cannot tell. */
+    private static String queryTlsVersion(Statement statement, String query) {
+        try (ResultSet tls = query.isEmpty() ? null : statement.executeQuery(query)) {
+            return tls != null && tls.next() ? tls.getString(2) : "";
+        } catch (SQLException e) {
+            return "";
         }
     }
 

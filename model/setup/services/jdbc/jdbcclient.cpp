@@ -125,6 +125,9 @@ Result<QList<JdbcReply>> runJdbcHelper(const ProbeRun &run, const ProbeInput &se
     const QString truststore = folder.filePath(u"truststore"_s);
     const QFileInfo helper(jdbcHelperPath());
     const DatabaseConnection &connection = server.plan.connection();
+    // The zone of this computer says nothing about that of the nodes' hosts.
+    const QString timeZone =
+        server.plan.cluster.timeZone.isEmpty() ? u"UTC"_s : server.plan.cluster.timeZone;
     QByteArray output;
     const ProcessCall java{
         .program = findJavaExecutable(),
@@ -134,8 +137,8 @@ Result<QList<JdbcReply>> runJdbcHelper(const ProbeRun &run, const ProbeInput &se
                       QFileInfo(connection.driverJar).absoluteFilePath() + QDir::listSeparator() +
                           helper.absolutePath(),
                       helper.baseName(), keystore, truststore},
-        .input = {{InputStream::fromBytes(
-            jdbcHelperInput(connection, stores.keystorePassword, options.tlsQuery, datasources))}},
+        .input = {{InputStream::fromBytes(jdbcHelperInput(
+            connection, stores.keystorePassword, options.tlsQuery, timeZone, datasources))}},
         .workingDirectory = folder.path(),
         .onOutputLine = [&output](const QByteArray &line) { output += line.trimmed() + '\n'; }};
     return writeFile(keystore, stores.keystore, kPrivateFileMode)
@@ -156,8 +159,9 @@ CheckResult jdbcFailureResult(const ProbeRun &run, const QString &jar,
             reply.kind == JdbcReply::Kind::UntrustedCertificate
                 ? Text::tr("Import the certificate of the server's authority (CA) into "
                            "client-truststore.jks of the product pack or of each node")
-                : Text::tr("The nodes would fail in the same way. Check the URL parameters and the "
-                           "version of the driver"),
+                : remedyForReply(reply).value_or(Text::tr(
+                      "The nodes would fail in the same way. Check the URL parameters and the "
+                      "version of the driver")),
             {{u"url"_s, datasource.url}}};
 }
 
@@ -166,6 +170,7 @@ DriverTest driverTestOfReplies(const ProbeRun &run, const QString &jar,
                                const QList<JdbcReply> &replies)
 {
     QStringList openedDatabases;
+    QStringList missingDatabases;
     std::optional<JdbcReply> connected;
     for (qsizetype i = 0; i < datasources.size(); ++i) {
         if (i == replies.size())
@@ -175,8 +180,10 @@ DriverTest driverTestOfReplies(const ProbeRun &run, const QString &jar,
                      Text::tr("Check the load of the server, or allow more time for the test")}};
         if (replies[i].hasFailed())
             return {jdbcFailureResult(run, jar, datasources[i], replies[i]), replies[i]};
-        if (replies[i].kind != JdbcReply::Kind::Connected)
+        if (replies[i].kind != JdbcReply::Kind::Connected) {
+            missingDatabases.append(datasources[i].database);
             continue;
+        }
         openedDatabases.append(datasources[i].database);
         // One unencrypted connection is enough to call the connections unencrypted.
         if (!connected || replies[i].tlsVersion.isEmpty())
@@ -184,7 +191,8 @@ DriverTest driverTestOfReplies(const ProbeRun &run, const QString &jar,
     }
     if (!connected)
         return {notRunResult(State::NotChecked, Text::tr("no database exists yet"),
-                             Text::tr("Create the databases, and test again"))};
+                             Text::tr("Create the databases, and test again")),
+                std::nullopt, missingDatabases};
     openedDatabases.removeDuplicates();
     const QString product = run.redacted(connected->product);
     return {{State::Passed,
@@ -195,7 +203,8 @@ DriverTest driverTestOfReplies(const ProbeRun &run, const QString &jar,
              {{u"driverVersion"_s, connected->driverVersion},
               {u"productVersion"_s, connected->productVersion}},
              {.product = product, .wasDriverRun = true}},
-            connected};
+            connected,
+            missingDatabases};
 }
 
 } // namespace
@@ -224,6 +233,8 @@ DriverTest testWithJdbcDriver(const ProbeRun &run, const ProbeInput &server,
                                  Text::tr("Install Java 8 or later, and test again"))};
         test = driverTestOfReplies(driverRun, jar.fileName(), datasources, *replies);
         test.result.details.insert(u"driverJar"_s, jar.fileName());
+        if (test.result.status == State::Passed && server.plan.cluster.timeZone.isEmpty())
+            test.result.hint = Text::tr("The time zone of the nodes' hosts was not tried");
         // The stores of the other nodes cannot matter to an unencrypted connection.
         if (test.result.status != State::Passed ||
             (!options.tlsQuery.isEmpty() && test.reply.value().tlsVersion.isEmpty()))

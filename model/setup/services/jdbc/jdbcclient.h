@@ -30,6 +30,8 @@ struct DriverTest {
     CheckResult result;
     /// The reply behind `result`, if the driver was run and has replied.
     std::optional<JdbcReply> reply = {};
+    /// The databases that the driver could not open, although the server has accepted the password.
+    QStringList missingDatabases = {};
 };
 
 /// Opens the datasources of `server`, a result of splitInputByServer(), with the jar of its

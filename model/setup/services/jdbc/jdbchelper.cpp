@@ -3,6 +3,7 @@
 #include "base/pack/keystoreinspection.h"
 #include "base/pack/packfiles.h"
 #include "base/support/fileio.h"
+#include "base/support/text.h"
 #include "setup/services/blocking.h"
 
 #include <QRegularExpression>
@@ -31,10 +32,18 @@ JdbcReply parseJdbcFailure(const QStringList &fields)
         {u"java"_s, NeedsNewerJava},
         {u"unreachable"_s, Unreachable},
         {u"certificate"_s, UntrustedCertificate}};
+    // The codes of Oracle and of SQL Server (facts: databases, oracle; databases, sql server).
+    static const QMap<int, JdbcReply::Kind> kindByVendorCode{{12505, UnknownService},
+                                                             {12514, UnknownService},
+                                                             {18487, PasswordExpired},
+                                                             {18488, PasswordExpired},
+                                                             {28001, PasswordExpired}};
     const QString sqlState = fields.value(2);
-    return {.kind = isRefusedSignIn(sqlState, fields.value(3).toInt())
-                        ? PasswordRefused
-                        : kindByName.value(fields.value(1), OtherFailure),
+    const int code = fields.value(3).toInt();
+    return {.kind =
+                kindByVendorCode.value(code, isRefusedSignIn(sqlState, code)
+                                                 ? PasswordRefused
+                                                 : kindByName.value(fields.value(1), OtherFailure)),
             .sqlState = sqlState,
             .message = fields.value(4)};
 }
@@ -108,16 +117,31 @@ QStringList storesNamedIn(const QString &url)
 }
 
 QByteArray jdbcHelperInput(const DatabaseConnection &server, const QString &keystorePassword,
-                           const QString &tlsQuery, const QList<PlannedDatasource> &datasources)
+                           const QString &tlsQuery, const QString &timeZone,
+                           const QList<PlannedDatasource> &datasources)
 {
     QStringList values{keystorePassword, driverClassForUrl(server, datasources.value(0).url),
-                       server.type->validationQuery, tlsQuery};
+                       server.type->validationQuery, tlsQuery, timeZone};
     for (const PlannedDatasource &datasource : datasources)
         values += {datasource.url, datasource.user, datasource.password};
     QByteArray input;
     for (const QString &value : values + QStringList(QString()))
         input += value.toUtf8().toBase64() + '\n';
     return input;
+}
+
+std::optional<QString> remedyForReply(const JdbcReply &reply)
+{
+    constexpr QLatin1StringView kInvalidParameterValueState{"22023"};
+    if (reply.kind == JdbcReply::Kind::PasswordExpired)
+        return Text::tr("The password has expired. Ask the database administrator for a new one");
+    if (reply.kind == JdbcReply::Kind::UnknownService)
+        return Text::tr(
+            "Check the service name or the SID. `lsnrctl services` lists them on the server");
+    if (reply.sqlState == kInvalidParameterValueState && reply.message.contains("TimeZone"_L1))
+        return Text::tr("Install tzdata-legacy on the database server, or give the nodes a time "
+                        "zone with a current name");
+    return std::nullopt;
 }
 
 QList<JdbcReply> parseJdbcReplies(const QByteArray &output)

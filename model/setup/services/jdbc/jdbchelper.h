@@ -38,8 +38,10 @@ QString withPlannedAddresses(QString url, const ClusterPlan &plan);
 QStringList storesNamedIn(const QString &url);
 
 /// Returns the standard input of the helper, which contains the passwords. `tlsQuery` may be empty.
+/// With an empty `timeZone`, the driver has that of the host on which the helper runs.
 QByteArray jdbcHelperInput(const DatabaseConnection &server, const QString &keystorePassword,
-                           const QString &tlsQuery, const QList<PlannedDatasource> &datasources);
+                           const QString &tlsQuery, const QString &timeZone,
+                           const QList<PlannedDatasource> &datasources);
 
 /// The outcome of the JDBC driver's attempt to open one datasource.
 struct JdbcReply {
@@ -47,6 +49,8 @@ struct JdbcReply {
         Connected,
         DatabaseMissing, ///< The server has accepted the password, but lacks the database.
         PasswordRefused,
+        PasswordExpired,
+        UnknownService, ///< The listener of Oracle does not know the service name or the SID.
         Unreachable,
         UntrustedCertificate,
         NeedsNewerJava,
@@ -65,6 +69,9 @@ struct JdbcReply {
 
     bool hasFailed() const { return kind > Kind::DatabaseMissing; }
 };
+
+/// Returns the advice for a failure whose cause the server has named, such as an expired password.
+std::optional<QString> remedyForReply(const JdbcReply &reply);
 
 /// Returns the replies in the helper's `output`, in the order of the datasources.
 QList<JdbcReply> parseJdbcReplies(const QByteArray &output);

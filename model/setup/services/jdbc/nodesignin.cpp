@@ -50,14 +50,10 @@ bool mayServerConnectAnyway(const ProbeInput &server, const JdbcReply &reply)
            !storesNamedIn(plannedDatasources(server).value(0).url).isEmpty();
 }
 
-QString nodeSignInHint(const ProbeInput &server, const JdbcReply &reply)
+QString nodeSignInHint(const JdbcReply &reply)
 {
-    constexpr QLatin1StringView kInvalidParameterValueState{"22023"};
-    const bool isOnMySql = isMySql(*server.plan.connection().type);
-    // The time zone is the only parameter of PostgreSQL's driver that differs between hosts.
-    if (!isOnMySql && reply.sqlState == kInvalidParameterValueState)
-        return Text::tr("Install tzdata-legacy on the database server, or give this host a time "
-                        "zone with a current name");
+    if (const std::optional<QString> remedy = remedyForReply(reply))
+        return *remedy;
     if (reply.kind == JdbcReply::Kind::PasswordRefused)
         return Text::tr("Check the password, and that the user may sign in from this host");
     return Text::tr("Test the connection on the Databases page, or run `das-setup test`. Also "
@@ -79,7 +75,8 @@ QByteArray nodeSignInInput(const ProbeInput &server, const QString &driver, bool
     if (!helper || !jar)
         return {};
     const NodeStores stores = readNodeStores(server, packPath);
-    return jdbcHelperInput(server.plan.connection(), stores.keystorePassword, {}, datasources)
+    return jdbcHelperInput(server.plan.connection(), stores.keystorePassword, {},
+                           server.plan.cluster.timeZone, datasources)
                .replace('\n', ',') +
            '\n' + helper->toBase64() + '\n' + stores.truststore.toBase64() + '\n' +
            (isOnNode ? driver.toUtf8() : QByteArray()) + '\n' + *jar;
@@ -118,7 +115,7 @@ CheckResult nodeSignInResult(const ProbeInput &server, const QByteArray &output)
             Text::tr("The driver cannot sign in to %1 as %2 from this host: %3")
                 .arg(serverAddressText(connection), connection.user,
                      ProbeRun(task, {}, {}).redacted(reply.message)),
-            nodeSignInHint(server, reply)};
+            nodeSignInHint(reply)};
 }
 
 } // namespace das

@@ -13,6 +13,9 @@ namespace das {
 
 namespace {
 
+const QString kPostgresTlsQuery =
+    u"SELECT pid, version FROM pg_stat_ssl WHERE pid = pg_backend_pid() AND ssl"_s;
+
 /// The maximum number of datasources to inspect. Each node has its own registry database, so a
 /// large cluster can have hundreds of datasources.
 constexpr qsizetype kMaxInspectedDatasources = 50;
@@ -191,11 +194,15 @@ DriverTest testPostgresDriver(ProbeRun &run, const ProbeInput &input,
     const std::unique_ptr<Relay> relay =
         handshake.tlsVersion.isEmpty() ? startPostgresRelay(handshake, input.plan.connection().port)
                                        : nullptr;
-    DriverTest test = testWithJdbcDriver(run, input,
-                                         {.missingDatabases = missingDatabaseNames,
-                                          .standardDatabase = handshake.database,
-                                          .tlsMode = handshake.tlsMode,
-                                          .relayPort = relay ? relay->port() : 0});
+    DriverTest test = testWithJdbcDriver(
+        run, input,
+        {.missingDatabases = missingDatabaseNames,
+         .standardDatabase = handshake.database,
+         .tlsMode = handshake.tlsMode,
+         .tlsQuery = handshake.tlsVersion.isEmpty() ? QString() : kPostgresTlsQuery,
+         .relayPort = relay ? relay->port() : 0});
+    if (test.result.status == State::Passed)
+        test.result.facts.isEncrypted = !test.reply.value().tlsVersion.isEmpty();
     // Whether the driver sends the refused parameter depends on its version.
     if (refusal && test.result.status == State::Error)
         test.result.hint = refusal->hint;

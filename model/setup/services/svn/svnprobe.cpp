@@ -75,7 +75,7 @@ void SvnConnectionTest::run()
         return;
     if (m_session.tryCommit(m_repository)) {
         m_run.report(CheckId::Committing, State::Passed,
-                     Text::tr("The user can commit. The test committed nothing"));
+                     Text::tr("The user may commit. The repository's hooks were not tried"));
     } else {
         const ProbeError fault = describeFailure(CheckId::Committing);
         m_run.report(CheckId::Committing, State::Error, fault.summary, fault.hint);

@@ -84,8 +84,6 @@ public class HBaseAnalyticsRecordStore implements AnalyticsRecordStore {
                 if (!admin.tableExists(tableName(tenant, table))) {
                     admin.createTable(new HTableDescriptor(tableName(tenant, table)).addFamily(new HColumnDescriptor(FAMILY)));
                 }
-            } catch (TableExistsException exception) {
-                // Another node has created the table in the meantime.
             }
             return null;
         });
