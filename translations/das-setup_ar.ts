@@ -14008,207 +14008,207 @@
     </message>
     <message>
         <source>To enter the found values into the empty keys of the plan, repeat the command with --save.</source>
-        <translation type="unfinished"></translation>
+        <translation>لإدخال القيم التي عُثر عليها في مفاتيح الخطة الفارغة، كرّر الأمر مع --save.</translation>
     </message>
     <message>
         <source>To use a found value, enter it under its key in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>لاستخدام قيمة عُثر عليها، أدخلها تحت مفتاحها في الخطة.</translation>
     </message>
     <message>
         <source>Enters what the tests find, such as the servers of HBase, into the empty keys of a plan without bundles or a deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>يُدخل ما تجده الاختبارات، مثل خوادم HBase، في المفاتيح الفارغة لخطة بلا حزم ولا نشر</translation>
     </message>
     <message>
         <source>Maven has failed: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>فشل Maven: %1</translation>
     </message>
     <message>
         <source>The connection test finds these servers. The firewall rules and the host check use them, and no file of the product.</source>
-        <translation type="unfinished"></translation>
+        <translation>يجد اختبار الاتصال هذه الخوادم. تستخدمها قواعد جدار الحماية وفحص المضيفات، ولا يستخدمها أي ملف من ملفات المنتج.</translation>
     </message>
     <message>
         <source>Backup masters</source>
-        <translation type="unfinished"></translation>
+        <translation>الخوادم الرئيسية الاحتياطية</translation>
     </message>
     <message>
         <source>The servers were restarted once, because they had created the same tables in HBase at the same time.</source>
-        <translation type="unfinished"></translation>
+        <translation>أُعيد تشغيل الخوادم مرة واحدة، لأنها أنشأت الجداول نفسها في HBase في الوقت نفسه.</translation>
     </message>
     <message>
         <source>Master not known yet</source>
-        <translation type="unfinished"></translation>
+        <translation>الخادم الرئيسي غير معروف بعد</translation>
     </message>
     <message>
         <source>The files ask for Kerberos, which DAS Setup does not set up or test.</source>
-        <translation type="unfinished"></translation>
+        <translation>تطلب الملفات Kerberos، وهو ما لا يُعدّه DAS Setup ولا يختبره.</translation>
     </message>
     <message>
         <source>The nodes run on several hosts and must share this server.</source>
-        <translation type="unfinished"></translation>
+        <translation>تعمل العقد على عدة مضيفات ويجب أن تتشارك هذا الخادم.</translation>
     </message>
     <message>
         <source>Enter the IP address, or a name without an underscore</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل عنوان IP، أو اسمًا بلا شرطة سفلية</translation>
     </message>
     <message>
         <source>The client of HDFS refuses the underscore in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>يرفض عميل HDFS الشرطة السفلية في %1</translation>
     </message>
     <message>
         <source>%1 has the host name %2, which leads to %3</source>
-        <translation type="unfinished"></translation>
+        <translation>لدى %1 اسم المضيف %2، وهو يؤدي إلى %3</translation>
     </message>
     <message>
         <source>That is its address under Host names. A name can have only one address.</source>
-        <translation type="unfinished"></translation>
+        <translation>هذا هو عنوانه في أسماء المضيفات. لا يمكن أن يكون للاسم إلا عنوان واحد.</translation>
     </message>
     <message>
         <source>Write {database} in place of the name in the URL</source>
-        <translation type="unfinished"></translation>
+        <translation>اكتب {database} بدل الاسم في عنوان URL</translation>
     </message>
     <message>
         <source>The name %1 is too long for some versions of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>الاسم %1 أطول مما تقبله بعض إصدارات %2</translation>
     </message>
     <message>
         <source>The name %1 is too long for %2</source>
-        <translation type="unfinished"></translation>
+        <translation>الاسم %1 أطول مما يقبله %2</translation>
     </message>
     <message>
         <source>The limit is %1 characters.</source>
-        <translation type="unfinished"></translation>
+        <translation>الحد الأقصى لعدد الأحرف هو %1.</translation>
     </message>
     <message>
         <source>Enter a shorter name</source>
-        <translation type="unfinished"></translation>
+        <translation>أدخل اسمًا أقصر</translation>
     </message>
     <message>
         <source>Use only letters, digits, underscores, hyphens and $.</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدم الأحرف والأرقام والشرطات السفلية والشرطات و$ فقط.</translation>
     </message>
     <message>
         <source>Use only letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدم الأحرف والأرقام والنقاط والشرطات السفلية والشرطات فقط. ابدأ بحرف أو رقم.</translation>
     </message>
     <message>
         <source>ZooKeeper refuses the path %1</source>
-        <translation type="unfinished"></translation>
+        <translation>يرفض ZooKeeper المسار %1</translation>
     </message>
     <message>
         <source>Only the driver finds the port of a named instance</source>
-        <translation type="unfinished"></translation>
+        <translation>برنامج التشغيل وحده يجد منفذ المثيل المسمّى</translation>
     </message>
     <message>
         <source>Check the name of the instance, and that SQL Server Browser responds at the UDP port 1434</source>
-        <translation type="unfinished"></translation>
+        <translation>تحقق من اسم المثيل، ومن أن SQL Server Browser يستجيب على منفذ UDP رقم 1434</translation>
     </message>
     <message>
         <source>These databases are missing, or closed to this user: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>قواعد البيانات هذه مفقودة أو مغلقة أمام هذا المستخدم: %1</translation>
     </message>
     <message>
         <source>An administrator must create them with SQL</source>
-        <translation type="unfinished"></translation>
+        <translation>يجب أن ينشئها مسؤول باستخدام SQL</translation>
     </message>
     <message>
         <source>The plan lacks these servers: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>تنقص الخطة هذه الخوادم: %1</translation>
     </message>
     <message>
         <source>The firewall rules come from the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>تأتي قواعد جدار الحماية من الخطة</translation>
     </message>
     <message>
         <source>Enter in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>إدخال في الخطة</translation>
     </message>
     <message>
         <source>Require TLS</source>
-        <translation type="unfinished"></translation>
+        <translation>اشتراط TLS</translation>
     </message>
     <message>
         <source>The driver has used TLS, but would also connect without it.</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدم برنامج التشغيل TLS، لكنه سيتصل بدونه أيضًا.</translation>
     </message>
     <message>
         <source>User who runs the servers</source>
-        <translation type="unfinished"></translation>
+        <translation>المستخدم الذي يشغّل الخوادم</translation>
     </message>
     <message>
         <source>%1: %2.</source>
-        <translation type="unfinished">%1: %2. {1:?}</translation>
+        <translation>%1: %2.</translation>
     </message>
     <message>
         <source>DAS Setup does not set up or test Kerberos</source>
-        <translation type="unfinished"></translation>
+        <translation>لا يُعدّ DAS Setup نظام Kerberos ولا يختبره</translation>
     </message>
     <message>
         <source>DAS is known to work with HBase 1.1.2 to 2.6</source>
-        <translation type="unfinished"></translation>
+        <translation>من المعروف أن DAS يعمل مع HBase من 1.1.2 إلى 2.6</translation>
     </message>
     <message>
         <source>DAS is known to work with Hadoop 2.6.0 to 3</source>
-        <translation type="unfinished"></translation>
+        <translation>من المعروف أن DAS يعمل مع Hadoop من 2.6.0 إلى 3</translation>
     </message>
     <message>
         <source>Every user can write to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>يستطيع كل مستخدم الكتابة في %1</translation>
     </message>
     <message>
         <source>As the superuser of HDFS, give the folder to the user who runs the servers: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>بصفتك المستخدم الخارق في HDFS، امنح المجلد للمستخدم الذي يشغّل الخوادم: %1</translation>
     </message>
     <message>
         <source>The ZooKeeper server %1 is read-only, because it has no quorum</source>
-        <translation type="unfinished"></translation>
+        <translation>خادم ZooKeeper %1 للقراءة فقط، لأنه بلا نصاب</translation>
     </message>
     <message>
         <source>The time zone of the nodes&apos; hosts was not tried</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تُجرَّب المنطقة الزمنية لمضيفات العقد</translation>
     </message>
     <message>
         <source>The password has expired. Ask the database administrator for a new one</source>
-        <translation type="unfinished"></translation>
+        <translation>انتهت صلاحية كلمة المرور. اطلب كلمة جديدة من مسؤول قاعدة البيانات</translation>
     </message>
     <message>
         <source>Check the service name or the SID. `lsnrctl services` lists them on the server</source>
-        <translation type="unfinished"></translation>
+        <translation>تحقق من اسم الخدمة أو SID. يسردها الأمر `lsnrctl services` على الخادم</translation>
     </message>
     <message>
         <source>Install tzdata-legacy on the database server, or give the nodes a time zone with a current name</source>
-        <translation type="unfinished"></translation>
+        <translation>ثبّت tzdata-legacy على خادم قاعدة البيانات، أو امنح العقد منطقة زمنية باسم حالي</translation>
     </message>
     <message>
         <source>These names lead to a loopback address on this computer: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>تؤدي هذه الأسماء إلى عنوان استرجاع على هذا الحاسوب: %1</translation>
     </message>
     <message>
         <source>A node on another host cannot reach a server that listens only there. Give that host its real address in its own /etc/hosts, and under Host names</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تستطيع عقدة على مضيف آخر الوصول إلى خادم يستمع هناك فقط. أعط ذلك المضيف عنوانه الحقيقي في ملف /etc/hosts الخاص به وفي أسماء المضيفات</translation>
     </message>
     <message>
         <source>These names come from the hosts file of this computer: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>تأتي هذه الأسماء من ملف hosts على هذا الحاسوب: %1</translation>
     </message>
     <message>
         <source>The nodes do not have that file, so the plan needs the addresses</source>
-        <translation type="unfinished"></translation>
+        <translation>ليس لدى العقد ذلك الملف، لذا تحتاج الخطة إلى العناوين</translation>
     </message>
     <message>
         <source>The user may commit. The repository&apos;s hooks were not tried</source>
-        <translation type="unfinished"></translation>
+        <translation>يُسمح للمستخدم بالإيداع. لم تُجرَّب خطافات المستودع</translation>
     </message>
     <message>
         <source>Region server</source>
-        <translation type="unfinished"></translation>
+        <translation>خادم المناطق</translation>
     </message>
     <message>
         <source>Restart all nodes together, before publishers connect</source>
-        <translation type="unfinished"></translation>
+        <translation>أعد تشغيل كل العقد معًا قبل أن يتصل الناشرون</translation>
     </message>
     <message>
         <source>The events of %1 are not stored, because two nodes have created its table at the same time</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تُخزَّن أحداث %1، لأن عقدتين أنشأتا جدوله في الوقت نفسه</translation>
     </message>
 </context>
 <context>
@@ -14944,15 +14944,15 @@ before: %2</source>
     </message>
     <message>
         <source>Found, and entered in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>عُثر عليه وأُدخل في الخطة</translation>
     </message>
     <message>
         <source>Undo</source>
-        <translation type="unfinished">تراجع</translation>
+        <translation>تراجع</translation>
     </message>
     <message>
         <source>Found by the test</source>
-        <translation type="unfinished"></translation>
+        <translation>وجده الاختبار</translation>
     </message>
 </context>
 <context>
@@ -15773,11 +15773,11 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
     <message>
         <source>ZooKeeper port and path, Hadoop&apos;s servers, host names</source>
-        <translation type="unfinished"></translation>
+        <translation>منفذ ZooKeeper ومساره، خوادم Hadoop، أسماء المضيفات</translation>
     </message>
     <message>
         <source>found by the test</source>
-        <translation type="unfinished"></translation>
+        <translation>يجده الاختبار</translation>
     </message>
 </context>
 <context>
@@ -15932,11 +15932,11 @@ If the databases are on several servers, add connections under &quot;More option
     <name>das::FoundValueEntry</name>
     <message>
         <source>removal of the found values</source>
-        <translation type="unfinished"></translation>
+        <translation>إزالة القيم التي عُثر عليها</translation>
     </message>
     <message>
         <source>found values</source>
-        <translation type="unfinished"></translation>
+        <translation>القيم التي عُثر عليها</translation>
     </message>
 </context>
 <context>
@@ -19230,7 +19230,7 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
     <message>
         <source>%1:%2 does not respond (%3): check the firewall, or test the connection to update the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>%1:%2 لا يستجيب (%3): تحقق من جدار الحماية، أو اختبر الاتصال لتحديث الخطة</translation>
     </message>
 </context>
 <context>

@@ -13800,207 +13800,207 @@
     </message>
     <message>
         <source>To enter the found values into the empty keys of the plan, repeat the command with --save.</source>
-        <translation type="unfinished"></translation>
+        <translation>Um die gefundenen Werte in die leeren Schlüssel des Plans einzutragen, wiederholen Sie den Befehl mit --save.</translation>
     </message>
     <message>
         <source>To use a found value, enter it under its key in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Um einen gefundenen Wert zu verwenden, tragen Sie ihn unter seinem Schlüssel in den Plan ein.</translation>
     </message>
     <message>
         <source>Enters what the tests find, such as the servers of HBase, into the empty keys of a plan without bundles or a deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Trägt ein, was die Tests finden, etwa die Server von HBase, und zwar in die leeren Schlüssel eines Plans ohne Bundles oder Bereitstellung</translation>
     </message>
     <message>
         <source>Maven has failed: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Maven ist fehlgeschlagen: %1</translation>
     </message>
     <message>
         <source>The connection test finds these servers. The firewall rules and the host check use them, and no file of the product.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Verbindungstest findet diese Server. Die Firewall-Regeln und die Hostprüfung verwenden sie, aber keine Datei des Produkts.</translation>
     </message>
     <message>
         <source>Backup masters</source>
-        <translation type="unfinished"></translation>
+        <translation>Ersatz-Master</translation>
     </message>
     <message>
         <source>The servers were restarted once, because they had created the same tables in HBase at the same time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Server wurden einmal neu gestartet, weil sie gleichzeitig dieselben Tabellen in HBase angelegt hatten.</translation>
     </message>
     <message>
         <source>Master not known yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Master noch unbekannt</translation>
     </message>
     <message>
         <source>The files ask for Kerberos, which DAS Setup does not set up or test.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Dateien verlangen Kerberos, das DAS Setup weder einrichtet noch testet.</translation>
     </message>
     <message>
         <source>The nodes run on several hosts and must share this server.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Knoten laufen auf mehreren Hosts und müssen diesen Server gemeinsam nutzen.</translation>
     </message>
     <message>
         <source>Enter the IP address, or a name without an underscore</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie die IP-Adresse oder einen Namen ohne Unterstrich ein</translation>
     </message>
     <message>
         <source>The client of HDFS refuses the underscore in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Client von HDFS lehnt den Unterstrich in %1 ab</translation>
     </message>
     <message>
         <source>%1 has the host name %2, which leads to %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 hat den Hostnamen %2, der zu %3 führt</translation>
     </message>
     <message>
         <source>That is its address under Host names. A name can have only one address.</source>
-        <translation type="unfinished"></translation>
+        <translation>Das ist seine Adresse unter Hostnamen. Ein Name kann nur eine Adresse haben.</translation>
     </message>
     <message>
         <source>Write {database} in place of the name in the URL</source>
-        <translation type="unfinished"></translation>
+        <translation>Schreiben Sie in der URL {database} anstelle des Namens</translation>
     </message>
     <message>
         <source>The name %1 is too long for some versions of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Name %1 ist für manche Versionen von %2 zu lang</translation>
     </message>
     <message>
         <source>The name %1 is too long for %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Name %1 ist für %2 zu lang</translation>
     </message>
     <message>
         <source>The limit is %1 characters.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Grenze liegt bei %1 Zeichen.</translation>
     </message>
     <message>
         <source>Enter a shorter name</source>
-        <translation type="unfinished"></translation>
+        <translation>Geben Sie einen kürzeren Namen ein</translation>
     </message>
     <message>
         <source>Use only letters, digits, underscores, hyphens and $.</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwenden Sie nur Buchstaben, Ziffern, Unterstriche, Bindestriche und $.</translation>
     </message>
     <message>
         <source>Use only letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
-        <translation type="unfinished"></translation>
+        <translation>Verwenden Sie nur Buchstaben, Ziffern, Punkte, Unterstriche und Bindestriche. Beginnen Sie mit einem Buchstaben oder einer Ziffer.</translation>
     </message>
     <message>
         <source>ZooKeeper refuses the path %1</source>
-        <translation type="unfinished"></translation>
+        <translation>ZooKeeper lehnt den Pfad %1 ab</translation>
     </message>
     <message>
         <source>Only the driver finds the port of a named instance</source>
-        <translation type="unfinished"></translation>
+        <translation>Nur der Treiber findet den Port einer benannten Instanz</translation>
     </message>
     <message>
         <source>Check the name of the instance, and that SQL Server Browser responds at the UDP port 1434</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie den Namen der Instanz und ob SQL Server Browser am UDP-Port 1434 antwortet</translation>
     </message>
     <message>
         <source>These databases are missing, or closed to this user: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Datenbanken fehlen oder sind für diesen Benutzer gesperrt: %1</translation>
     </message>
     <message>
         <source>An administrator must create them with SQL</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Administrator muss sie mit SQL anlegen</translation>
     </message>
     <message>
         <source>The plan lacks these servers: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Im Plan fehlen diese Server: %1</translation>
     </message>
     <message>
         <source>The firewall rules come from the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Firewall-Regeln stammen aus dem Plan</translation>
     </message>
     <message>
         <source>Enter in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>In den Plan eintragen</translation>
     </message>
     <message>
         <source>Require TLS</source>
-        <translation type="unfinished"></translation>
+        <translation>TLS verlangen</translation>
     </message>
     <message>
         <source>The driver has used TLS, but would also connect without it.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Treiber hat TLS verwendet, würde sich aber auch ohne verbinden.</translation>
     </message>
     <message>
         <source>User who runs the servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Benutzer, der die Server ausführt</translation>
     </message>
     <message>
         <source>%1: %2.</source>
-        <translation type="unfinished">%1: %2. {1:?}</translation>
+        <translation>%1: %2.</translation>
     </message>
     <message>
         <source>DAS Setup does not set up or test Kerberos</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS Setup richtet Kerberos weder ein, noch testet es Kerberos</translation>
     </message>
     <message>
         <source>DAS is known to work with HBase 1.1.2 to 2.6</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS funktioniert nachweislich mit HBase 1.1.2 bis 2.6</translation>
     </message>
     <message>
         <source>DAS is known to work with Hadoop 2.6.0 to 3</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS funktioniert nachweislich mit Hadoop 2.6.0 bis 3</translation>
     </message>
     <message>
         <source>Every user can write to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Jeder Benutzer darf in %1 schreiben</translation>
     </message>
     <message>
         <source>As the superuser of HDFS, give the folder to the user who runs the servers: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Übergeben Sie als Superuser von HDFS den Ordner dem Benutzer, der die Server ausführt: %1</translation>
     </message>
     <message>
         <source>The ZooKeeper server %1 is read-only, because it has no quorum</source>
-        <translation type="unfinished"></translation>
+        <translation>Der ZooKeeper-Server %1 ist schreibgeschützt, weil er kein Quorum hat</translation>
     </message>
     <message>
         <source>The time zone of the nodes&apos; hosts was not tried</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Zeitzone der Hosts der Knoten wurde nicht ausprobiert</translation>
     </message>
     <message>
         <source>The password has expired. Ask the database administrator for a new one</source>
-        <translation type="unfinished"></translation>
+        <translation>Das Passwort ist abgelaufen. Bitten Sie den Datenbankadministrator um ein neues</translation>
     </message>
     <message>
         <source>Check the service name or the SID. `lsnrctl services` lists them on the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Prüfen Sie den Dienstnamen oder die SID. `lsnrctl services` listet sie auf dem Server auf</translation>
     </message>
     <message>
         <source>Install tzdata-legacy on the database server, or give the nodes a time zone with a current name</source>
-        <translation type="unfinished"></translation>
+        <translation>Installieren Sie tzdata-legacy auf dem Datenbankserver, oder geben Sie den Knoten eine Zeitzone mit einem aktuellen Namen</translation>
     </message>
     <message>
         <source>These names lead to a loopback address on this computer: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Namen führen auf diesem Computer zu einer Loopback-Adresse: %1</translation>
     </message>
     <message>
         <source>A node on another host cannot reach a server that listens only there. Give that host its real address in its own /etc/hosts, and under Host names</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Knoten auf einem anderen Host erreicht keinen Server, der nur dort lauscht. Tragen Sie die echte Adresse dieses Hosts in seine eigene /etc/hosts und unter Hostnamen ein</translation>
     </message>
     <message>
         <source>These names come from the hosts file of this computer: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Namen stammen aus der hosts-Datei dieses Computers: %1</translation>
     </message>
     <message>
         <source>The nodes do not have that file, so the plan needs the addresses</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Knoten haben diese Datei nicht, daher braucht der Plan die Adressen</translation>
     </message>
     <message>
         <source>The user may commit. The repository&apos;s hooks were not tried</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Benutzer darf committen. Die Hooks des Repositorys wurden nicht ausprobiert</translation>
     </message>
     <message>
         <source>Region server</source>
-        <translation type="unfinished"></translation>
+        <translation>Region-Server</translation>
     </message>
     <message>
         <source>Restart all nodes together, before publishers connect</source>
-        <translation type="unfinished"></translation>
+        <translation>Starten Sie alle Knoten gemeinsam neu, bevor sich Publisher verbinden</translation>
     </message>
     <message>
         <source>The events of %1 are not stored, because two nodes have created its table at the same time</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Ereignisse von %1 werden nicht gespeichert, weil zwei Knoten die Tabelle dafür gleichzeitig angelegt haben</translation>
     </message>
 </context>
 <context>
@@ -14680,15 +14680,15 @@ vorher: %2</translation>
     </message>
     <message>
         <source>Found, and entered in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Gefunden und in den Plan eingetragen</translation>
     </message>
     <message>
         <source>Undo</source>
-        <translation type="unfinished">Rückgängig</translation>
+        <translation>Rückgängig</translation>
     </message>
     <message>
         <source>Found by the test</source>
-        <translation type="unfinished"></translation>
+        <translation>Vom Test gefunden</translation>
     </message>
 </context>
 <context>
@@ -15469,11 +15469,11 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     </message>
     <message>
         <source>ZooKeeper port and path, Hadoop&apos;s servers, host names</source>
-        <translation type="unfinished"></translation>
+        <translation>Port und Pfad von ZooKeeper, Hadoops Server, Hostnamen</translation>
     </message>
     <message>
         <source>found by the test</source>
-        <translation type="unfinished"></translation>
+        <translation>findet der Test</translation>
     </message>
 </context>
 <context>
@@ -15620,11 +15620,11 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     <name>das::FoundValueEntry</name>
     <message>
         <source>removal of the found values</source>
-        <translation type="unfinished"></translation>
+        <translation>Entfernen der gefundenen Werte</translation>
     </message>
     <message>
         <source>found values</source>
-        <translation type="unfinished"></translation>
+        <translation>gefundene Werte</translation>
     </message>
 </context>
 <context>
@@ -18714,7 +18714,7 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     </message>
     <message>
         <source>%1:%2 does not respond (%3): check the firewall, or test the connection to update the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>%1:%2 antwortet nicht (%3): Prüfen Sie die Firewall, oder testen Sie die Verbindung, um den Plan zu aktualisieren</translation>
     </message>
 </context>
 <context>

@@ -13800,207 +13800,207 @@
     </message>
     <message>
         <source>To enter the found values into the empty keys of the plan, repeat the command with --save.</source>
-        <translation type="unfinished"></translation>
+        <translation>Para introducir los valores encontrados en las claves vacías del plan, repita el comando con --save.</translation>
     </message>
     <message>
         <source>To use a found value, enter it under its key in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Para usar un valor encontrado, introdúzcalo con su clave en el plan.</translation>
     </message>
     <message>
         <source>Enters what the tests find, such as the servers of HBase, into the empty keys of a plan without bundles or a deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduce lo que encuentran las pruebas, como los servidores de HBase, en las claves vacías de un plan sin paquetes ni despliegue</translation>
     </message>
     <message>
         <source>Maven has failed: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Maven ha fallado: %1</translation>
     </message>
     <message>
         <source>The connection test finds these servers. The firewall rules and the host check use them, and no file of the product.</source>
-        <translation type="unfinished"></translation>
+        <translation>La prueba de conexión encuentra estos servidores. Los usan las reglas del cortafuegos y la comprobación de hosts, y ningún archivo del producto.</translation>
     </message>
     <message>
         <source>Backup masters</source>
-        <translation type="unfinished"></translation>
+        <translation>Maestros de reserva</translation>
     </message>
     <message>
         <source>The servers were restarted once, because they had created the same tables in HBase at the same time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los servidores se reiniciaron una vez, porque habían creado las mismas tablas en HBase al mismo tiempo.</translation>
     </message>
     <message>
         <source>Master not known yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Maestro aún desconocido</translation>
     </message>
     <message>
         <source>The files ask for Kerberos, which DAS Setup does not set up or test.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los archivos piden Kerberos, que DAS Setup no configura ni prueba.</translation>
     </message>
     <message>
         <source>The nodes run on several hosts and must share this server.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los nodos se ejecutan en varios hosts y deben compartir este servidor.</translation>
     </message>
     <message>
         <source>Enter the IP address, or a name without an underscore</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca la dirección IP, o un nombre sin guion bajo</translation>
     </message>
     <message>
         <source>The client of HDFS refuses the underscore in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>El cliente de HDFS rechaza el guion bajo de %1</translation>
     </message>
     <message>
         <source>%1 has the host name %2, which leads to %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 tiene el nombre de host %2, que lleva a %3</translation>
     </message>
     <message>
         <source>That is its address under Host names. A name can have only one address.</source>
-        <translation type="unfinished"></translation>
+        <translation>Esa es su dirección en Nombres de host. Un nombre solo puede tener una dirección.</translation>
     </message>
     <message>
         <source>Write {database} in place of the name in the URL</source>
-        <translation type="unfinished"></translation>
+        <translation>Escriba {database} en lugar del nombre en la URL</translation>
     </message>
     <message>
         <source>The name %1 is too long for some versions of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>El nombre %1 es demasiado largo para algunas versiones de %2</translation>
     </message>
     <message>
         <source>The name %1 is too long for %2</source>
-        <translation type="unfinished"></translation>
+        <translation>El nombre %1 es demasiado largo para %2</translation>
     </message>
     <message>
         <source>The limit is %1 characters.</source>
-        <translation type="unfinished"></translation>
+        <translation>El límite es de %1 caracteres.</translation>
     </message>
     <message>
         <source>Enter a shorter name</source>
-        <translation type="unfinished"></translation>
+        <translation>Introduzca un nombre más corto</translation>
     </message>
     <message>
         <source>Use only letters, digits, underscores, hyphens and $.</source>
-        <translation type="unfinished"></translation>
+        <translation>Use solo letras, dígitos, guiones bajos, guiones y $.</translation>
     </message>
     <message>
         <source>Use only letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
-        <translation type="unfinished"></translation>
+        <translation>Use solo letras, dígitos, puntos, guiones bajos y guiones. Empiece con una letra o un dígito.</translation>
     </message>
     <message>
         <source>ZooKeeper refuses the path %1</source>
-        <translation type="unfinished"></translation>
+        <translation>ZooKeeper rechaza la ruta %1</translation>
     </message>
     <message>
         <source>Only the driver finds the port of a named instance</source>
-        <translation type="unfinished"></translation>
+        <translation>Solo el controlador encuentra el puerto de una instancia con nombre</translation>
     </message>
     <message>
         <source>Check the name of the instance, and that SQL Server Browser responds at the UDP port 1434</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe el nombre de la instancia, y que SQL Server Browser responde en el puerto UDP 1434</translation>
     </message>
     <message>
         <source>These databases are missing, or closed to this user: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Estas bases de datos faltan, o están cerradas a este usuario: %1</translation>
     </message>
     <message>
         <source>An administrator must create them with SQL</source>
-        <translation type="unfinished"></translation>
+        <translation>Un administrador debe crearlas con SQL</translation>
     </message>
     <message>
         <source>The plan lacks these servers: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Al plan le faltan estos servidores: %1</translation>
     </message>
     <message>
         <source>The firewall rules come from the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Las reglas del cortafuegos provienen del plan</translation>
     </message>
     <message>
         <source>Enter in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Introducir en el plan</translation>
     </message>
     <message>
         <source>Require TLS</source>
-        <translation type="unfinished"></translation>
+        <translation>Exigir TLS</translation>
     </message>
     <message>
         <source>The driver has used TLS, but would also connect without it.</source>
-        <translation type="unfinished"></translation>
+        <translation>El controlador ha usado TLS, pero también se conectaría sin él.</translation>
     </message>
     <message>
         <source>User who runs the servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Usuario que ejecuta los servidores</translation>
     </message>
     <message>
         <source>%1: %2.</source>
-        <translation type="unfinished">%1: %2. {1:?}</translation>
+        <translation>%1: %2.</translation>
     </message>
     <message>
         <source>DAS Setup does not set up or test Kerberos</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS Setup no configura ni prueba Kerberos</translation>
     </message>
     <message>
         <source>DAS is known to work with HBase 1.1.2 to 2.6</source>
-        <translation type="unfinished"></translation>
+        <translation>Se sabe que DAS funciona con HBase 1.1.2 a 2.6</translation>
     </message>
     <message>
         <source>DAS is known to work with Hadoop 2.6.0 to 3</source>
-        <translation type="unfinished"></translation>
+        <translation>Se sabe que DAS funciona con Hadoop 2.6.0 a 3</translation>
     </message>
     <message>
         <source>Every user can write to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Todos los usuarios pueden escribir en %1</translation>
     </message>
     <message>
         <source>As the superuser of HDFS, give the folder to the user who runs the servers: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Como superusuario de HDFS, dé la carpeta al usuario que ejecuta los servidores: %1</translation>
     </message>
     <message>
         <source>The ZooKeeper server %1 is read-only, because it has no quorum</source>
-        <translation type="unfinished"></translation>
+        <translation>El servidor de ZooKeeper %1 es de solo lectura, porque no tiene cuórum</translation>
     </message>
     <message>
         <source>The time zone of the nodes&apos; hosts was not tried</source>
-        <translation type="unfinished"></translation>
+        <translation>No se probó la zona horaria de los hosts de los nodos</translation>
     </message>
     <message>
         <source>The password has expired. Ask the database administrator for a new one</source>
-        <translation type="unfinished"></translation>
+        <translation>La contraseña ha caducado. Pida una nueva al administrador de la base de datos</translation>
     </message>
     <message>
         <source>Check the service name or the SID. `lsnrctl services` lists them on the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Compruebe el nombre del servicio o el SID. `lsnrctl services` los muestra en el servidor</translation>
     </message>
     <message>
         <source>Install tzdata-legacy on the database server, or give the nodes a time zone with a current name</source>
-        <translation type="unfinished"></translation>
+        <translation>Instale tzdata-legacy en el servidor de la base de datos, o dé a los nodos una zona horaria con un nombre actual</translation>
     </message>
     <message>
         <source>These names lead to a loopback address on this computer: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Estos nombres llevan a una dirección de bucle local en este equipo: %1</translation>
     </message>
     <message>
         <source>A node on another host cannot reach a server that listens only there. Give that host its real address in its own /etc/hosts, and under Host names</source>
-        <translation type="unfinished"></translation>
+        <translation>Un nodo de otro host no puede alcanzar un servidor que solo escucha ahí. Dé a ese host su dirección real en su propio /etc/hosts y en Nombres de host</translation>
     </message>
     <message>
         <source>These names come from the hosts file of this computer: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Estos nombres provienen del archivo hosts de este equipo: %1</translation>
     </message>
     <message>
         <source>The nodes do not have that file, so the plan needs the addresses</source>
-        <translation type="unfinished"></translation>
+        <translation>Los nodos no tienen ese archivo, así que el plan necesita las direcciones</translation>
     </message>
     <message>
         <source>The user may commit. The repository&apos;s hooks were not tried</source>
-        <translation type="unfinished"></translation>
+        <translation>El usuario puede confirmar cambios. No se probaron los hooks del repositorio</translation>
     </message>
     <message>
         <source>Region server</source>
-        <translation type="unfinished"></translation>
+        <translation>Servidor de regiones</translation>
     </message>
     <message>
         <source>Restart all nodes together, before publishers connect</source>
-        <translation type="unfinished"></translation>
+        <translation>Reinicie todos los nodos a la vez, antes de que se conecten los publicadores</translation>
     </message>
     <message>
         <source>The events of %1 are not stored, because two nodes have created its table at the same time</source>
-        <translation type="unfinished"></translation>
+        <translation>Los eventos de %1 no se almacenan, porque dos nodos han creado su tabla al mismo tiempo</translation>
     </message>
 </context>
 <context>
@@ -14680,15 +14680,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>Found, and entered in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Encontrado e introducido en el plan</translation>
     </message>
     <message>
         <source>Undo</source>
-        <translation type="unfinished">Deshacer</translation>
+        <translation>Deshacer</translation>
     </message>
     <message>
         <source>Found by the test</source>
-        <translation type="unfinished"></translation>
+        <translation>Encontrado por la prueba</translation>
     </message>
 </context>
 <context>
@@ -15469,11 +15469,11 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     </message>
     <message>
         <source>ZooKeeper port and path, Hadoop&apos;s servers, host names</source>
-        <translation type="unfinished"></translation>
+        <translation>Puerto y ruta de ZooKeeper, servidores de Hadoop, nombres de host</translation>
     </message>
     <message>
         <source>found by the test</source>
-        <translation type="unfinished"></translation>
+        <translation>lo encuentra la prueba</translation>
     </message>
 </context>
 <context>
@@ -15620,11 +15620,11 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     <name>das::FoundValueEntry</name>
     <message>
         <source>removal of the found values</source>
-        <translation type="unfinished"></translation>
+        <translation>eliminación de los valores encontrados</translation>
     </message>
     <message>
         <source>found values</source>
-        <translation type="unfinished"></translation>
+        <translation>valores encontrados</translation>
     </message>
 </context>
 <context>
@@ -18714,7 +18714,7 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     </message>
     <message>
         <source>%1:%2 does not respond (%3): check the firewall, or test the connection to update the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>%1:%2 no responde (%3): compruebe el cortafuegos, o pruebe la conexión para actualizar el plan</translation>
     </message>
 </context>
 <context>

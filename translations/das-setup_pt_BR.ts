@@ -13800,207 +13800,207 @@
     </message>
     <message>
         <source>To enter the found values into the empty keys of the plan, repeat the command with --save.</source>
-        <translation type="unfinished"></translation>
+        <translation>Para inserir os valores encontrados nas chaves vazias do plano, repita o comando com --save.</translation>
     </message>
     <message>
         <source>To use a found value, enter it under its key in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>Para usar um valor encontrado, informe-o na sua chave do plano.</translation>
     </message>
     <message>
         <source>Enters what the tests find, such as the servers of HBase, into the empty keys of a plan without bundles or a deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>Insere o que os testes encontram, como os servidores do HBase, nas chaves vazias de um plano sem pacotes nem implantação</translation>
     </message>
     <message>
         <source>Maven has failed: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O Maven falhou: %1</translation>
     </message>
     <message>
         <source>The connection test finds these servers. The firewall rules and the host check use them, and no file of the product.</source>
-        <translation type="unfinished"></translation>
+        <translation>O teste de conexão encontra estes servidores. As regras de firewall e a verificação dos hosts os usam, e nenhum arquivo do produto.</translation>
     </message>
     <message>
         <source>Backup masters</source>
-        <translation type="unfinished"></translation>
+        <translation>Masters de reserva</translation>
     </message>
     <message>
         <source>The servers were restarted once, because they had created the same tables in HBase at the same time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os servidores foram reiniciados uma vez, porque criaram as mesmas tabelas no HBase ao mesmo tempo.</translation>
     </message>
     <message>
         <source>Master not known yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Master ainda desconhecido</translation>
     </message>
     <message>
         <source>The files ask for Kerberos, which DAS Setup does not set up or test.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os arquivos pedem Kerberos, que o DAS Setup não configura nem testa.</translation>
     </message>
     <message>
         <source>The nodes run on several hosts and must share this server.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os nós são executados em vários hosts e precisam compartilhar este servidor.</translation>
     </message>
     <message>
         <source>Enter the IP address, or a name without an underscore</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe o endereço IP, ou um nome sem sublinhado</translation>
     </message>
     <message>
         <source>The client of HDFS refuses the underscore in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O cliente do HDFS recusa o sublinhado em %1</translation>
     </message>
     <message>
         <source>%1 has the host name %2, which leads to %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 tem o nome de host %2, que leva a %3</translation>
     </message>
     <message>
         <source>That is its address under Host names. A name can have only one address.</source>
-        <translation type="unfinished"></translation>
+        <translation>Esse é o seu endereço em Nomes de host. Um nome só pode ter um endereço.</translation>
     </message>
     <message>
         <source>Write {database} in place of the name in the URL</source>
-        <translation type="unfinished"></translation>
+        <translation>Escreva {database} no lugar do nome na URL</translation>
     </message>
     <message>
         <source>The name %1 is too long for some versions of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>O nome %1 é longo demais para algumas versões do %2</translation>
     </message>
     <message>
         <source>The name %1 is too long for %2</source>
-        <translation type="unfinished"></translation>
+        <translation>O nome %1 é longo demais para o %2</translation>
     </message>
     <message>
         <source>The limit is %1 characters.</source>
-        <translation type="unfinished"></translation>
+        <translation>O limite é de %1 caracteres.</translation>
     </message>
     <message>
         <source>Enter a shorter name</source>
-        <translation type="unfinished"></translation>
+        <translation>Informe um nome mais curto</translation>
     </message>
     <message>
         <source>Use only letters, digits, underscores, hyphens and $.</source>
-        <translation type="unfinished"></translation>
+        <translation>Use apenas letras, dígitos, sublinhados, hifens e $.</translation>
     </message>
     <message>
         <source>Use only letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
-        <translation type="unfinished"></translation>
+        <translation>Use apenas letras, dígitos, pontos, sublinhados e hifens. Comece com uma letra ou um dígito.</translation>
     </message>
     <message>
         <source>ZooKeeper refuses the path %1</source>
-        <translation type="unfinished"></translation>
+        <translation>O ZooKeeper recusa o caminho %1</translation>
     </message>
     <message>
         <source>Only the driver finds the port of a named instance</source>
-        <translation type="unfinished"></translation>
+        <translation>Só o driver encontra a porta de uma instância nomeada</translation>
     </message>
     <message>
         <source>Check the name of the instance, and that SQL Server Browser responds at the UDP port 1434</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique o nome da instância, e se o SQL Server Browser responde na porta UDP 1434</translation>
     </message>
     <message>
         <source>These databases are missing, or closed to this user: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Estes bancos de dados estão ausentes, ou fechados para este usuário: %1</translation>
     </message>
     <message>
         <source>An administrator must create them with SQL</source>
-        <translation type="unfinished"></translation>
+        <translation>Um administrador precisa criá-los com SQL</translation>
     </message>
     <message>
         <source>The plan lacks these servers: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Faltam estes servidores no plano: %1</translation>
     </message>
     <message>
         <source>The firewall rules come from the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>As regras de firewall vêm do plano</translation>
     </message>
     <message>
         <source>Enter in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Inserir no plano</translation>
     </message>
     <message>
         <source>Require TLS</source>
-        <translation type="unfinished"></translation>
+        <translation>Exigir TLS</translation>
     </message>
     <message>
         <source>The driver has used TLS, but would also connect without it.</source>
-        <translation type="unfinished"></translation>
+        <translation>O driver usou TLS, mas também se conectaria sem ele.</translation>
     </message>
     <message>
         <source>User who runs the servers</source>
-        <translation type="unfinished"></translation>
+        <translation>Usuário que executa os servidores</translation>
     </message>
     <message>
         <source>%1: %2.</source>
-        <translation type="unfinished">%1: %2. {1:?}</translation>
+        <translation>%1: %2.</translation>
     </message>
     <message>
         <source>DAS Setup does not set up or test Kerberos</source>
-        <translation type="unfinished"></translation>
+        <translation>O DAS Setup não configura nem testa o Kerberos</translation>
     </message>
     <message>
         <source>DAS is known to work with HBase 1.1.2 to 2.6</source>
-        <translation type="unfinished"></translation>
+        <translation>Sabe-se que o DAS funciona com o HBase 1.1.2 a 2.6</translation>
     </message>
     <message>
         <source>DAS is known to work with Hadoop 2.6.0 to 3</source>
-        <translation type="unfinished"></translation>
+        <translation>Sabe-se que o DAS funciona com o Hadoop 2.6.0 a 3</translation>
     </message>
     <message>
         <source>Every user can write to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Todos os usuários podem gravar em %1</translation>
     </message>
     <message>
         <source>As the superuser of HDFS, give the folder to the user who runs the servers: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Como superusuário do HDFS, dê a pasta ao usuário que executa os servidores: %1</translation>
     </message>
     <message>
         <source>The ZooKeeper server %1 is read-only, because it has no quorum</source>
-        <translation type="unfinished"></translation>
+        <translation>O servidor ZooKeeper %1 está somente leitura, porque não tem quórum</translation>
     </message>
     <message>
         <source>The time zone of the nodes&apos; hosts was not tried</source>
-        <translation type="unfinished"></translation>
+        <translation>O fuso horário dos hosts dos nós não foi testado</translation>
     </message>
     <message>
         <source>The password has expired. Ask the database administrator for a new one</source>
-        <translation type="unfinished"></translation>
+        <translation>A senha expirou. Peça uma nova ao administrador do banco de dados</translation>
     </message>
     <message>
         <source>Check the service name or the SID. `lsnrctl services` lists them on the server</source>
-        <translation type="unfinished"></translation>
+        <translation>Verifique o nome do serviço ou o SID. `lsnrctl services` os lista no servidor</translation>
     </message>
     <message>
         <source>Install tzdata-legacy on the database server, or give the nodes a time zone with a current name</source>
-        <translation type="unfinished"></translation>
+        <translation>Instale tzdata-legacy no servidor do banco de dados, ou dê aos nós um fuso horário com um nome atual</translation>
     </message>
     <message>
         <source>These names lead to a loopback address on this computer: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Estes nomes levam a um endereço de loopback neste computador: %1</translation>
     </message>
     <message>
         <source>A node on another host cannot reach a server that listens only there. Give that host its real address in its own /etc/hosts, and under Host names</source>
-        <translation type="unfinished"></translation>
+        <translation>Um nó em outro host não alcança um servidor que só escuta ali. Dê a esse host o seu endereço real no próprio /etc/hosts e em Nomes de host</translation>
     </message>
     <message>
         <source>These names come from the hosts file of this computer: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Estes nomes vêm do arquivo hosts deste computador: %1</translation>
     </message>
     <message>
         <source>The nodes do not have that file, so the plan needs the addresses</source>
-        <translation type="unfinished"></translation>
+        <translation>Os nós não têm esse arquivo, por isso o plano precisa dos endereços</translation>
     </message>
     <message>
         <source>The user may commit. The repository&apos;s hooks were not tried</source>
-        <translation type="unfinished"></translation>
+        <translation>O usuário pode fazer commit. Os hooks do repositório não foram testados</translation>
     </message>
     <message>
         <source>Region server</source>
-        <translation type="unfinished"></translation>
+        <translation>Servidor de região</translation>
     </message>
     <message>
         <source>Restart all nodes together, before publishers connect</source>
-        <translation type="unfinished"></translation>
+        <translation>Reinicie todos os nós juntos, antes que os publicadores se conectem</translation>
     </message>
     <message>
         <source>The events of %1 are not stored, because two nodes have created its table at the same time</source>
-        <translation type="unfinished"></translation>
+        <translation>Os eventos de %1 não são armazenados, porque dois nós criaram a sua tabela ao mesmo tempo</translation>
     </message>
 </context>
 <context>
@@ -14680,15 +14680,15 @@ antes: %2</translation>
     </message>
     <message>
         <source>Found, and entered in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>Encontrado e inserido no plano</translation>
     </message>
     <message>
         <source>Undo</source>
-        <translation type="unfinished">Desfazer</translation>
+        <translation>Desfazer</translation>
     </message>
     <message>
         <source>Found by the test</source>
-        <translation type="unfinished"></translation>
+        <translation>Encontrado pelo teste</translation>
     </message>
 </context>
 <context>
@@ -15469,11 +15469,11 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
     <message>
         <source>ZooKeeper port and path, Hadoop&apos;s servers, host names</source>
-        <translation type="unfinished"></translation>
+        <translation>Porta e caminho do ZooKeeper, servidores do Hadoop, nomes de host</translation>
     </message>
     <message>
         <source>found by the test</source>
-        <translation type="unfinished"></translation>
+        <translation>o teste encontra</translation>
     </message>
 </context>
 <context>
@@ -15620,11 +15620,11 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <name>das::FoundValueEntry</name>
     <message>
         <source>removal of the found values</source>
-        <translation type="unfinished"></translation>
+        <translation>remoção dos valores encontrados</translation>
     </message>
     <message>
         <source>found values</source>
-        <translation type="unfinished"></translation>
+        <translation>valores encontrados</translation>
     </message>
 </context>
 <context>
@@ -18714,7 +18714,7 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
     <message>
         <source>%1:%2 does not respond (%3): check the firewall, or test the connection to update the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>%1:%2 não responde (%3): verifique o firewall, ou teste a conexão para atualizar o plano</translation>
     </message>
 </context>
 <context>

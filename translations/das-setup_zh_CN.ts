@@ -13748,207 +13748,207 @@
     </message>
     <message>
         <source>To enter the found values into the empty keys of the plan, repeat the command with --save.</source>
-        <translation type="unfinished"></translation>
+        <translation>要将找到的值填入方案中的空键，请加上 --save 重新运行该命令。</translation>
     </message>
     <message>
         <source>To use a found value, enter it under its key in the plan.</source>
-        <translation type="unfinished"></translation>
+        <translation>要使用找到的值，请将其填入方案中对应的键。</translation>
     </message>
     <message>
         <source>Enters what the tests find, such as the servers of HBase, into the empty keys of a plan without bundles or a deployment</source>
-        <translation type="unfinished"></translation>
+        <translation>将测试找到的内容（如 HBase 的服务器）填入尚无节点包或部署的方案的空键</translation>
     </message>
     <message>
         <source>Maven has failed: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Maven 失败：%1</translation>
     </message>
     <message>
         <source>The connection test finds these servers. The firewall rules and the host check use them, and no file of the product.</source>
-        <translation type="unfinished"></translation>
+        <translation>连接测试会找到这些服务器。防火墙规则和主机检查会使用它们，产品的文件不会使用。</translation>
     </message>
     <message>
         <source>Backup masters</source>
-        <translation type="unfinished"></translation>
+        <translation>备用 Master</translation>
     </message>
     <message>
         <source>The servers were restarted once, because they had created the same tables in HBase at the same time.</source>
-        <translation type="unfinished"></translation>
+        <translation>服务器已重启一次，因为它们同时在 HBase 中创建了相同的表。</translation>
     </message>
     <message>
         <source>Master not known yet</source>
-        <translation type="unfinished"></translation>
+        <translation>Master 尚未知</translation>
     </message>
     <message>
         <source>The files ask for Kerberos, which DAS Setup does not set up or test.</source>
-        <translation type="unfinished"></translation>
+        <translation>这些文件要求使用 Kerberos，而 DAS Setup 不会配置或测试它。</translation>
     </message>
     <message>
         <source>The nodes run on several hosts and must share this server.</source>
-        <translation type="unfinished"></translation>
+        <translation>节点运行在多台主机上，必须共用此服务器。</translation>
     </message>
     <message>
         <source>Enter the IP address, or a name without an underscore</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入 IP 地址或不含下划线的名称</translation>
     </message>
     <message>
         <source>The client of HDFS refuses the underscore in %1</source>
-        <translation type="unfinished"></translation>
+        <translation>HDFS 客户端不接受 %1 中的下划线</translation>
     </message>
     <message>
         <source>%1 has the host name %2, which leads to %3</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的主机名为 %2，该名称指向 %3</translation>
     </message>
     <message>
         <source>That is its address under Host names. A name can have only one address.</source>
-        <translation type="unfinished"></translation>
+        <translation>这是它在“主机名”中的地址。一个名称只能有一个地址。</translation>
     </message>
     <message>
         <source>Write {database} in place of the name in the URL</source>
-        <translation type="unfinished"></translation>
+        <translation>请在 URL 中用 {database} 代替名称</translation>
     </message>
     <message>
         <source>The name %1 is too long for some versions of %2</source>
-        <translation type="unfinished"></translation>
+        <translation>名称 %1 对某些版本的 %2 来说太长</translation>
     </message>
     <message>
         <source>The name %1 is too long for %2</source>
-        <translation type="unfinished"></translation>
+        <translation>名称 %1 对 %2 来说太长</translation>
     </message>
     <message>
         <source>The limit is %1 characters.</source>
-        <translation type="unfinished"></translation>
+        <translation>上限为 %1 个字符。</translation>
     </message>
     <message>
         <source>Enter a shorter name</source>
-        <translation type="unfinished"></translation>
+        <translation>请输入较短的名称</translation>
     </message>
     <message>
         <source>Use only letters, digits, underscores, hyphens and $.</source>
-        <translation type="unfinished"></translation>
+        <translation>只能使用字母、数字、下划线、连字符和 $。</translation>
     </message>
     <message>
         <source>Use only letters, digits, dots, underscores and hyphens. Start with a letter or digit.</source>
-        <translation type="unfinished"></translation>
+        <translation>只能使用字母、数字、点、下划线和连字符。请以字母或数字开头。</translation>
     </message>
     <message>
         <source>ZooKeeper refuses the path %1</source>
-        <translation type="unfinished"></translation>
+        <translation>ZooKeeper 不接受路径 %1</translation>
     </message>
     <message>
         <source>Only the driver finds the port of a named instance</source>
-        <translation type="unfinished"></translation>
+        <translation>只有驱动程序能找到命名实例的端口</translation>
     </message>
     <message>
         <source>Check the name of the instance, and that SQL Server Browser responds at the UDP port 1434</source>
-        <translation type="unfinished"></translation>
+        <translation>请检查实例名称，并确认 SQL Server Browser 在 UDP 端口 1434 上有响应</translation>
     </message>
     <message>
         <source>These databases are missing, or closed to this user: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>这些数据库不存在，或此用户无权访问：%1</translation>
     </message>
     <message>
         <source>An administrator must create them with SQL</source>
-        <translation type="unfinished"></translation>
+        <translation>必须由管理员用 SQL 创建它们</translation>
     </message>
     <message>
         <source>The plan lacks these servers: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>方案中缺少这些服务器：%1</translation>
     </message>
     <message>
         <source>The firewall rules come from the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>防火墙规则来自方案</translation>
     </message>
     <message>
         <source>Enter in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>填入方案</translation>
     </message>
     <message>
         <source>Require TLS</source>
-        <translation type="unfinished"></translation>
+        <translation>要求 TLS</translation>
     </message>
     <message>
         <source>The driver has used TLS, but would also connect without it.</source>
-        <translation type="unfinished"></translation>
+        <translation>驱动程序使用了 TLS，但没有 TLS 时也会连接。</translation>
     </message>
     <message>
         <source>User who runs the servers</source>
-        <translation type="unfinished"></translation>
+        <translation>运行服务器的用户</translation>
     </message>
     <message>
         <source>%1: %2.</source>
-        <translation type="unfinished">%1：%2. {1:?}</translation>
+        <translation>%1：%2。</translation>
     </message>
     <message>
         <source>DAS Setup does not set up or test Kerberos</source>
-        <translation type="unfinished"></translation>
+        <translation>DAS Setup 不会配置或测试 Kerberos</translation>
     </message>
     <message>
         <source>DAS is known to work with HBase 1.1.2 to 2.6</source>
-        <translation type="unfinished"></translation>
+        <translation>已知 DAS 可与 HBase 1.1.2 至 2.6 配合使用</translation>
     </message>
     <message>
         <source>DAS is known to work with Hadoop 2.6.0 to 3</source>
-        <translation type="unfinished"></translation>
+        <translation>已知 DAS 可与 Hadoop 2.6.0 至 3 配合使用</translation>
     </message>
     <message>
         <source>Every user can write to %1</source>
-        <translation type="unfinished"></translation>
+        <translation>所有用户都可以写入 %1</translation>
     </message>
     <message>
         <source>As the superuser of HDFS, give the folder to the user who runs the servers: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>请以 HDFS 超级用户身份，将该文件夹交给运行服务器的用户：%1</translation>
     </message>
     <message>
         <source>The ZooKeeper server %1 is read-only, because it has no quorum</source>
-        <translation type="unfinished"></translation>
+        <translation>ZooKeeper 服务器 %1 因没有法定人数而处于只读状态</translation>
     </message>
     <message>
         <source>The time zone of the nodes&apos; hosts was not tried</source>
-        <translation type="unfinished"></translation>
+        <translation>未尝试节点所在主机的时区</translation>
     </message>
     <message>
         <source>The password has expired. Ask the database administrator for a new one</source>
-        <translation type="unfinished"></translation>
+        <translation>密码已过期。请向数据库管理员索取新密码</translation>
     </message>
     <message>
         <source>Check the service name or the SID. `lsnrctl services` lists them on the server</source>
-        <translation type="unfinished"></translation>
+        <translation>请检查服务名或 SID。在服务器上运行 `lsnrctl services` 可列出它们</translation>
     </message>
     <message>
         <source>Install tzdata-legacy on the database server, or give the nodes a time zone with a current name</source>
-        <translation type="unfinished"></translation>
+        <translation>请在数据库服务器上安装 tzdata-legacy，或为节点指定使用现行名称的时区</translation>
     </message>
     <message>
         <source>These names lead to a loopback address on this computer: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>这些名称在本机上指向环回地址：%1</translation>
     </message>
     <message>
         <source>A node on another host cannot reach a server that listens only there. Give that host its real address in its own /etc/hosts, and under Host names</source>
-        <translation type="unfinished"></translation>
+        <translation>其他主机上的节点无法访问只在该地址监听的服务器。请在该主机自己的 /etc/hosts 和“主机名”中填写其真实地址</translation>
     </message>
     <message>
         <source>These names come from the hosts file of this computer: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>这些名称来自本机的 hosts 文件：%1</translation>
     </message>
     <message>
         <source>The nodes do not have that file, so the plan needs the addresses</source>
-        <translation type="unfinished"></translation>
+        <translation>节点没有该文件，因此方案中需要这些地址</translation>
     </message>
     <message>
         <source>The user may commit. The repository&apos;s hooks were not tried</source>
-        <translation type="unfinished"></translation>
+        <translation>该用户可以提交。未尝试仓库的钩子</translation>
     </message>
     <message>
         <source>Region server</source>
-        <translation type="unfinished"></translation>
+        <translation>Region 服务器</translation>
     </message>
     <message>
         <source>Restart all nodes together, before publishers connect</source>
-        <translation type="unfinished"></translation>
+        <translation>请在发布者连接之前一起重启所有节点</translation>
     </message>
     <message>
         <source>The events of %1 are not stored, because two nodes have created its table at the same time</source>
-        <translation type="unfinished"></translation>
+        <translation>%1 的事件未被存储，因为两个节点同时创建了它的表</translation>
     </message>
 </context>
 <context>
@@ -14614,15 +14614,15 @@ before: %2</source>
     </message>
     <message>
         <source>Found, and entered in the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>已找到并填入方案</translation>
     </message>
     <message>
         <source>Undo</source>
-        <translation type="unfinished">撤销</translation>
+        <translation>撤销</translation>
     </message>
     <message>
         <source>Found by the test</source>
-        <translation type="unfinished"></translation>
+        <translation>测试已找到</translation>
     </message>
 </context>
 <context>
@@ -15393,11 +15393,11 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
     <message>
         <source>ZooKeeper port and path, Hadoop&apos;s servers, host names</source>
-        <translation type="unfinished"></translation>
+        <translation>ZooKeeper 端口和路径、Hadoop 服务器、主机名</translation>
     </message>
     <message>
         <source>found by the test</source>
-        <translation type="unfinished"></translation>
+        <translation>由测试查找</translation>
     </message>
 </context>
 <context>
@@ -15542,11 +15542,11 @@ If the databases are on several servers, add connections under &quot;More option
     <name>das::FoundValueEntry</name>
     <message>
         <source>removal of the found values</source>
-        <translation type="unfinished"></translation>
+        <translation>移除找到的值</translation>
     </message>
     <message>
         <source>found values</source>
-        <translation type="unfinished"></translation>
+        <translation>找到的值</translation>
     </message>
 </context>
 <context>
@@ -18585,7 +18585,7 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
     <message>
         <source>%1:%2 does not respond (%3): check the firewall, or test the connection to update the plan</source>
-        <translation type="unfinished"></translation>
+        <translation>%1:%2 没有响应（%3）：请检查防火墙，或测试连接以更新方案</translation>
     </message>
 </context>
 <context>
