@@ -36,7 +36,8 @@ QStringList refusalsOfKeptPassword(const Rollout &run)
     if (wasRefused || !namesOf(run.comparison.passwords, Password::State::Differing).isEmpty() ||
         replacedPasswordNames(run).contains(kDatabasePasswordName))
         return {};
-    return refusedDatabaseSignIns(input, [&run] { return run.stopRequest() != StopRequest::None; });
+    return refusalsIn(
+        databaseSignIns(input, [&run] { return run.stopRequest() != StopRequest::None; }));
 }
 
 /// Returns the nodes that can sign in with the password at hand. In a deployment, these are

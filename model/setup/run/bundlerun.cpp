@@ -72,7 +72,7 @@ Result<> askForBundlePasswords(BundleRun &run)
 Result<> confirmFailedTestsOfBundles(BundleRun &run)
 {
     const DeploymentInput &input = run.result.input;
-    const Readiness readiness = run.request.assessReadiness(input);
+    Readiness readiness = run.request.assessReadiness(input);
     const bool replacesBundles =
         std::ranges::any_of(input.plan.nodes, [&run](const NodePlan &node) {
             return QDir(run.request.folder).exists(handedOverPath(node, Delivery::Bundle));

@@ -24,6 +24,7 @@ struct DeploymentRun {
     const RunCallbacks &callbacks;
     RunIdentity identity; ///< Marks the run as active until client() has disconnected.
     QStringList skippedNodes = request.skippedNodes; ///< The nodes that take no part in the run.
+    Readiness readiness = request.readiness; ///< Includes the passwords that the run has tried.
 
     Installations installed;              ///< The latest state of each node.
     Installations installedWhenScheduled; ///< The state from which the steps were planned.

@@ -43,7 +43,7 @@ QList<ClusterChange> changesWithThisRun(const DeploymentRun &run)
 void prepareFolderDocuments(DeploymentRun &run)
 {
     const ClusterPlan &plan = run.input.plan;
-    Readiness &readiness = run.result.handover.work.readiness = run.request.readiness;
+    Readiness &readiness = run.result.handover.work.readiness = run.readiness;
     QList<ChangeSet> changes;
     for (const PendingChanges &pending : std::as_const(run.comparison.pending)) {
         readiness.distrustPasswords(namesOf(pending.changes.passwords, Password::State::Differing));

@@ -123,10 +123,10 @@ QStringList replacedPasswordNames(const DeploymentRun &run)
     return names;
 }
 
-QStringList refusalsOfNewPasswords(const DeploymentRun &run, const QStringList &names)
+QStringList refusalsOfNewPasswords(DeploymentRun &run, const QStringList &names)
 {
     return tryUntestedPasswords(names, {run.input.plan, run.input.profile, run.input.secrets},
-                                run.request.readiness,
+                                run.readiness,
                                 [&run] { return run.stopRequest() != StopRequest::None; });
 }
 

@@ -173,17 +173,24 @@ Result<QString> testDatabasePasswords(const DeploymentInput &input, const Cancel
                : QString();
 }
 
-QStringList refusedDatabaseSignIns(const ProbeInput &input, const CancelCheck &isCancelled)
+QList<ProbeReport> databaseSignIns(const ProbeInput &input, const CancelCheck &isCancelled)
+{
+    QList<ProbeReport> reports;
+    for (const auto &[plan, secrets] : databaseServers(input.plan, input.secrets)) {
+        if (secrets.contains(kDatabasePasswordName))
+            reports += testDatabasesUpTo(
+                CheckId::SignIn, {.plan = plan, .profile = input.profile, .secrets = secrets},
+                isCancelled);
+    }
+    return reports;
+}
+
+QStringList refusalsIn(const QList<ProbeReport> &signIns)
 {
     QStringList refusals;
-    for (const auto &[plan, secrets] : databaseServers(input.plan, input.secrets)) {
-        if (!secrets.contains(kDatabasePasswordName))
-            continue;
-        for (const ProbeReport &report :
-             testDatabasesUpTo(CheckId::SignIn, {plan, input.profile, secrets}, isCancelled)) {
-            if (report.status == State::Error)
-                refusals.append(report.summary);
-        }
+    for (const ProbeReport &report : signIns) {
+        if (report.status == State::Error)
+            refusals.append(report.summary);
     }
     return refusals;
 }

@@ -42,9 +42,11 @@ Result<QString> createDatabasesForDeployment(const DeploymentInput &input,
 /// refuses that. Returns a warning if a server could not be asked, and otherwise an empty string.
 Result<QString> testDatabasePasswords(const DeploymentInput &input, const CancelCheck &isCancelled);
 
-/// Signs in to the database servers, and returns a sentence for each one that refuses. A server
-/// that this computer cannot reach, or whose password it lacks, is left out.
-QStringList refusedDatabaseSignIns(const ProbeInput &input, const CancelCheck &isCancelled);
+/// Signs in to the database servers, and returns the reports of that check. A server that this
+/// computer cannot reach, or whose password it lacks, is left out.
+QList<ProbeReport> databaseSignIns(const ProbeInput &input, const CancelCheck &isCancelled);
+/// Returns a sentence for each refusal among the results of databaseSignIns().
+QStringList refusalsIn(const QList<ProbeReport> &signIns);
 
 /// Signs in to the database servers, and saves that as the result of their connection test. Call it
 /// after creating databases, which discards the previous result.

@@ -6,9 +6,10 @@
 namespace das {
 
 /// Tries those of the database and Subversion passwords in `names` for which `readiness` has no
-/// test, and returns a sentence for each refusal. A server that this computer cannot reach is left
-/// out. kDatabasePasswordName stands for the passwords of all database servers.
+/// test, enters the results there, and returns a sentence for each refusal. A server that this
+/// computer cannot reach is left out. kDatabasePasswordName stands for the passwords of all
+/// database servers.
 QStringList tryUntestedPasswords(const QStringList &names, const ProbeInput &input,
-                                 const Readiness &readiness, const CancelCheck &isCancelled = {});
+                                 Readiness &readiness, const CancelCheck &isCancelled = {});
 
 } // namespace das

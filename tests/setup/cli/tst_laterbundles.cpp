@@ -287,6 +287,24 @@ private slots:
         QVERIFY(updateText().contains("-> 3g"));
     }
 
+    void comment_is_no_user_store()
+    {
+        writeFolders({}, {});
+        const QString file = path(u"folders/node1/repository/conf/user-mgt.xml"_s);
+        const QByteArray original = readFile(file).value();
+        const QByteArray store =
+            "<Property name=\"url\">ldap://" + m_plan.connection().host.toUtf8() + "</Property>";
+        const auto changePasswordWith = [&](const QByteArray &text, const QByteArray &password) {
+            QVERIFY_OK(writeFile(file, QByteArray(original).replace("</Realm>", text + "</Realm>"),
+                                 kPublicFileMode));
+            qputenv("DAS_SETUP_MYSQL_PASSWORD", password);
+        };
+        changePasswordWith("<!-- " + store + " -->", "second");
+        run({u"diff"_s}, {}, {"The user store in"});
+        changePasswordWith(store, "third");
+        run({u"diff"_s}, {"The user store in"}, {});
+    }
+
     void damaged_or_missing_zip_is_named()
     {
         QVERIFY_OK(writeFile(path(u"out/node2.zip"_s), "PK", kPrivateFileMode));

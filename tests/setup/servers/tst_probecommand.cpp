@@ -229,10 +229,13 @@ private slots:
             QVERIFY2(refused.exitCode == ExitUsage && refused.err.contains("Access denied"),
                      refused.err.constData());
             QCOMPARE(readFile(output).value(), before);
-            QCOMPARE(runCliCommand(command + QStringList{u"--accept=failed-test"_s}).exitCode,
-                     int(ExitDone));
+            const CliRun forced = runCliCommand(command + QStringList{u"--accept=failed-test"_s});
+            QVERIFY2(forced.exitCode == ExitDone && forced.err.contains("failing"),
+                     forced.err.constData());
         }
-        QCOMPARE(runCliCommand(command).exitCode, int(ExitDone));
+        const CliRun corrected = runCliCommand(command);
+        QVERIFY2(corrected.exitCode == ExitDone && !corrected.err.contains("failing"),
+                 corrected.err.constData());
     }
 
     void missing_database_is_reported_with_the_command_that_creates_it()
