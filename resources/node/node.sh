@@ -28,6 +28,8 @@ checksums=das-setup/SHA256SUMS
 originals=das-setup/originals
 open_restart=das-setup/open-restart
 backups=das-setup-backup
+is_brief=
+undo_text=$backups/UNDO.txt # The UPDATE.txt of a bundle that was undone under a running server.
 work=das-setup-work
 newline='
 '
@@ -223,9 +225,13 @@ run_install() {
     find_server
     find_newest_backup
     if [ -n "$changes" ]; then
+        if [ -z "$is_check_only" ] && [ ! -f "$record" ] && ! has_run "$home"; then
+            is_brief=yes # Nothing is replaced but the product's defaults. --check lists them.
+        fi
         review_settings "$record" "$bundle/$record"
         backup_number=$((${newest%%-*} + 1))
         apply_changes "$backup_number-$bundle_id" - ''
+        rm -f "$undo_text"
     fi
     if [ -z "$is_check_only" ]; then
         protect_passwords
@@ -247,8 +253,15 @@ restore_newest_backup() {
     else
         review_settings "$record" "$record" # The bundle was installed again, over edited files.
     fi
+    undone_text=$(cat UPDATE.txt 2>/dev/null)
+    had_open_restart=
+    report_server >/dev/null || had_open_restart=yes
     get "$backup/$record" bundle
     apply_changes - "$newest" "$value"
+    # Only that text knows the ports of the running server, and the tasks of the undo. After several undos, the first counts.
+    if [ -n "$server" ] && [ -n "$undone_text" ] && [ -f "$record" ] && { [ ! -f "$undo_text" ] || [ -z "$had_open_restart" ]; }; then
+        say "$undone_text" >"$undo_text"
+    fi
 }
 
 restore_originals() {

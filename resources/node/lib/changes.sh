@@ -616,6 +616,8 @@ review_settings() { # EARLIER LATER [ACCEPT_NAME]
     fi
     if [ "$command" = undo ]; then
         say "This undo changes $node:"
+    elif [ -n "$is_brief" ]; then
+        say "This bundle gives $node its first configuration. das-setup/changes.diff has each changed line."
     else
         say "This bundle changes $node:"
     fi
@@ -624,7 +626,7 @@ review_settings() { # EARLIER LATER [ACCEPT_NAME]
         all:* | yes:no | *:) settings_restart=$restart ;;
         esac
         if [ "$risk" = - ]; then
-            say "  $text"
+            [ -n "$is_brief" ] || say "  $text"
             continue
         fi
         risk=${3:-$risk}
@@ -760,7 +762,7 @@ print_change() {
         ;;
     *:das-setup/* | *:START-HERE.txt | *:UPDATE.txt) ;;
     -:*) say "  removed  $path" ;;
-    *) say "  written  $path" ;;
+    *) [ -n "$is_brief" ] || say "  written  $path" ;;
     esac
     return 0
 }

@@ -306,10 +306,12 @@ report_server() {
         say "$node is running with these files, as process ${server%:*}."
         return 0
     fi
+    steps=UPDATE.txt
+    [ ! -f "$undo_text" ] || steps=$undo_text
     if [ "$noted_need" = all ]; then
-        say "A restart is pending: the server runs with earlier files. Stop all nodes before you start any."
+        say "A restart is pending: the server runs with earlier files. Stop all nodes before you start any. $steps has the steps."
     else
-        say "A restart is pending: the server runs with earlier files. UPDATE.txt has the steps."
+        say "A restart is pending: the server runs with earlier files. $steps has the steps."
     fi
     return 1
 }
@@ -605,7 +607,7 @@ check_event_ports() {
         result ok event-port "The event port $event_port is open."
     else
         result FAILED event-port "A firewall rule blocks the event port $event_port, so no events arrive. Unless the" \
-            "server has just started, root must follow OPEN THE EVENT PORTS in UPDATE.txt."
+            "server has just started, root must follow OPEN THE EVENT PORTS in UPDATE.txt, or after an undo in $undo_text."
         return 1
     fi
 }

@@ -421,7 +421,7 @@ remove_leftovers() {
     if [ ! -f "$record" ]; then
         rm -rf "$work/old" "$work/new" "$work/used" "$work"/retired-*
         {
-            rm -f "$open_restart" das-setup/node.sh
+            rm -f "$open_restart" "$undo_text" das-setup/node.sh
             find das-setup -depth -type d -exec rmdir {} \;
             rmdir "$backups"
         } 2>/dev/null

@@ -208,6 +208,21 @@ private slots:
         VERIFY_RUN(run(u"status"_s), 0, "No event store has failed");
     }
 
+    void undo_keeps_the_steps_for_the_running_server()
+    {
+        QCOMPARE(installNewBundle().exitCode, 0);
+        m_fixture->changes.files.first().after = "later";
+        QCOMPARE(installNewBundle().exitCode, 0);
+        QCOMPARE(start().exitCode, 0);
+        const QByteArray steps = ownFile(u"UPDATE.txt"_s);
+        VERIFY_RUN(run(u"undo"_s, {m_fixture->bundleId, u"--accept"_s, u"failed-check"_s}), 0,
+                   "das-setup-backup/UNDO.txt has the steps");
+        QCOMPARE(ownFile(u"das-setup-backup/UNDO.txt"_s), steps);
+        QVERIFY(ownFile(u"UPDATE.txt"_s) != steps);
+        QCOMPARE(installNewBundle().exitCode, 0);
+        QVERIFY(!QFile::exists(m_fixture->home + u"/das-setup-backup/UNDO.txt"_s));
+    }
+
     void status_asks_the_spark_master_for_its_application()
     {
         QCOMPARE(installNewBundle().exitCode, 0);
