@@ -12650,10 +12650,6 @@
         <translation>سيفشل بدء Spark.</translation>
     </message>
     <message>
-        <source>To restart a running node, follow its UPDATE.txt.</source>
-        <translation>لإعادة تشغيل عقدة قيد التشغيل، اتبع ملف UPDATE.txt الخاص بها.</translation>
-    </message>
-    <message>
         <source>Encrypt the connection</source>
         <translation>تشفير الاتصال</translation>
     </message>
@@ -14016,7 +14012,7 @@
     </message>
     <message>
         <source>Enters what the tests find, such as the servers of HBase, into the empty keys of a plan without bundles or a deployment</source>
-        <translation>يُدخل ما تجده الاختبارات، مثل خوادم HBase، في المفاتيح الفارغة لخطة بلا حزم ولا نشر</translation>
+        <translation>يُدخل ما تجده الاختبارات، مثل خوادم HBase، في المفاتيح الفارغة لخطة بلا رزم ولا نشر</translation>
     </message>
     <message>
         <source>Maven has failed: %1</source>
@@ -14209,6 +14205,117 @@
     <message>
         <source>The events of %1 are not stored, because two nodes have created its table at the same time</source>
         <translation>لا تُخزَّن أحداث %1، لأن عقدتين أنشأتا جدوله في الوقت نفسه</translation>
+    </message>
+    <message>
+        <source>Shows the change and its steps, and creates nothing</source>
+        <translation>يعرض التغيير وخطواته، ولا ينشئ شيئًا</translation>
+    </message>
+    <message>
+        <source>Adds the new rules now, and removes the old ones after the last step.</source>
+        <translation>يضيف القواعد الجديدة الآن، ويزيل القديمة بعد الخطوة الأخيرة.</translation>
+    </message>
+    <message>
+        <source>Stop sending, and let the publishers empty their queues.</source>
+        <translation>أوقفوا الإرسال، ودعوا الناشرين يفرغون طوابيرهم.</translation>
+    </message>
+    <message>
+        <source>The receivers get other addresses, so queued events would never arrive.</source>
+        <translation>ستحصل المستقبِلات على عناوين أخرى، لذا لن تصل الأحداث المنتظرة أبدًا.</translation>
+    </message>
+    <message>
+        <source>The copy can take longer than those queues last.</source>
+        <translation>قد يستغرق النسخ أطول مما تتحمله تلك الطوابير.</translation>
+    </message>
+    <message>
+        <source>Save the events and results</source>
+        <translation>حفظ الأحداث والنتائج</translation>
+    </message>
+    <message>
+        <source>Run bin/analytics-backup.sh with the previous files of one node, as &quot;From one server to a cluster&quot; in the guide shows.</source>
+        <translation>شغّل bin/analytics-backup.sh بالملفات السابقة لإحدى العقد، كما يبيّن «From one server to a cluster» في الدليل.</translation>
+    </message>
+    <message>
+        <source>Restore the events and results</source>
+        <translation>استعادة الأحداث والنتائج</translation>
+    </message>
+    <message>
+        <source>Run bin/analytics-backup.sh again. Without that, the new store is empty.</source>
+        <translation>شغّل bin/analytics-backup.sh مرة أخرى. من دون ذلك يبقى المخزن الجديد فارغًا.</translation>
+    </message>
+    <message>
+        <source>Resume sending.</source>
+        <translation>استأنفوا الإرسال.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copies %n databases with the script.</source>
+        <translation>
+            <numerusform>ينسخ %n قاعدة بيانات بالسكربت.</numerusform>
+            <numerusform>ينسخ قاعدة بيانات واحدة بالسكربت.</numerusform>
+            <numerusform>ينسخ قاعدتي بيانات بالسكربت.</numerusform>
+            <numerusform>ينسخ %n قواعد بيانات بالسكربت.</numerusform>
+            <numerusform>ينسخ %n قاعدة بيانات بالسكربت.</numerusform>
+            <numerusform>ينسخ %n قاعدة بيانات بالسكربت.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copies all tables of %1 to %2.</source>
+        <translation>ينسخ كل جداول %1 إلى %2.</translation>
+    </message>
+    <message>
+        <source>Without a copy, the nodes start with empty databases.</source>
+        <translation>من دون نسخة، تبدأ العقد بقواعد بيانات فارغة.</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the new password.</source>
+        <translation>يمنح مستخدم العقد كلمة المرور الجديدة.</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the new password, and no earlier. A running node would accept events and lose them.</source>
+        <translation>يمنح مستخدم العقد كلمة المرور الجديدة، وليس قبل ذلك. العقدة العاملة ستقبل الأحداث ثم تفقدها.</translation>
+    </message>
+    <message>
+        <source>Copies all tables of the cluster to the new HBase. Most begin with ANX or IDX.</source>
+        <translation>ينسخ كل جداول العنقود إلى HBase الجديد. يبدأ معظمها بـ ANX أو IDX.</translation>
+    </message>
+    <message>
+        <source>Copies the folder /_data to the new HDFS.</source>
+        <translation>ينسخ المجلد /_data إلى HDFS الجديد.</translation>
+    </message>
+    <message>
+        <source>Pause before the event ports close. Afterwards, enter the previous receiver URL.</source>
+        <translation>توقفوا مؤقتًا قبل إغلاق منافذ الأحداث. بعد ذلك أدخلوا عنوان URL السابق للمستقبِلات.</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the previous password, while all nodes are stopped.</source>
+        <translation>يمنح مستخدم العقد كلمة المرور السابقة، بينما كل العقد متوقفة.</translation>
+    </message>
+    <message>
+        <source>Nothing is copied back</source>
+        <translation>لا يُعاد نسخ أي شيء</translation>
+    </message>
+    <message>
+        <source>The old stores are untouched, and lack what was written since the change.</source>
+        <translation>المخازن القديمة لم تُمس، وينقصها ما كُتب منذ التغيير.</translation>
+    </message>
+    <message>
+        <source>The server gets the new password in the pause.</source>
+        <translation>يحصل الخادم على كلمة المرور الجديدة أثناء التوقف.</translation>
+    </message>
+    <message>
+        <source>The bundles in this folder are for %1, and their nodes would refuse those for %2. Another version is a new cluster, so choose another folder</source>
+        <translation>الرزم في هذا المجلد مخصصة لـ %1، وسترفض عقدها رزم %2. الإصدار الآخر عنقود جديد، لذا اختر مجلدًا آخر</translation>
+    </message>
+    <message>
+        <source>To restart a running node, follow its das-setup-backup/UNDO.txt.</source>
+        <translation>لإعادة تشغيل عقدة عاملة، اتبع ملفها das-setup-backup/UNDO.txt.</translation>
+    </message>
+    <message>
+        <source>%1 does not take the new password yet</source>
+        <translation>لا يقبل %1 كلمة المرور الجديدة بعد</translation>
+    </message>
+    <message>
+        <source>Have it changed there only when all nodes have stopped.</source>
+        <translation>لا تطلب تغييرها هناك إلا بعد توقف كل العقد.</translation>
     </message>
 </context>
 <context>
@@ -14412,10 +14519,6 @@
             <numerusform>إنشاء %n رزمة على أي حال(&amp;C)</numerusform>
             <numerusform>إنشاء %n رزمة على أي حال(&amp;C)</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The administrator of each node installs its new zip.</source>
-        <translation>يثبّت مسؤول كل عقدة ملف zip الجديد الخاص بها.</translation>
     </message>
     <message>
         <source>Choose another folder</source>
@@ -14974,8 +15077,8 @@ before: %2</source>
         <translation>ما سيحدث</translation>
     </message>
     <message>
-        <source>Afterwards</source>
-        <translation>بعد ذلك</translation>
+        <source>What will have to be done</source>
+        <translation>ما سيلزم فعله</translation>
     </message>
 </context>
 <context>
@@ -16068,10 +16171,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>أُنشئت في %1.</translation>
     </message>
     <message>
-        <source>To take them back, run this in the folder of each node, and restart as UPDATE.txt describes: %1</source>
-        <translation>للتراجع عنها، شغّل هذا الأمر في مجلد كل عقدة، ثم أعد التشغيل كما يشرح UPDATE.txt: %1</translation>
-    </message>
-    <message>
         <source>No node was seen to have installed them.</source>
         <translation>لم يُرصد أن أي عقدة ثبّتتها.</translation>
     </message>
@@ -16090,6 +16189,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>&amp;Undo...</source>
         <translation>تراجع(&amp;U)...</translation>
+    </message>
+    <message>
+        <source>To take them back, run this in the folder of each node, and restart as das-setup-backup/UNDO.txt then describes: %1</source>
+        <translation>للتراجع عنها، شغّل هذا في مجلد كل عقدة، ثم أعد التشغيل كما يصف das-setup-backup/UNDO.txt: %1</translation>
     </message>
 </context>
 <context>

@@ -12466,10 +12466,6 @@
         <translation>Der Start von Spark würde fehlschlagen.</translation>
     </message>
     <message>
-        <source>To restart a running node, follow its UPDATE.txt.</source>
-        <translation>Um einen laufenden Knoten neu zu starten, folgen Sie seiner UPDATE.txt.</translation>
-    </message>
-    <message>
         <source>Encrypt the connection</source>
         <translation>Verbindung verschlüsseln</translation>
     </message>
@@ -14002,6 +13998,113 @@
         <source>The events of %1 are not stored, because two nodes have created its table at the same time</source>
         <translation>Die Ereignisse von %1 werden nicht gespeichert, weil zwei Knoten die Tabelle dafür gleichzeitig angelegt haben</translation>
     </message>
+    <message>
+        <source>Shows the change and its steps, and creates nothing</source>
+        <translation>Zeigt die Änderung und ihre Schritte und erstellt nichts</translation>
+    </message>
+    <message>
+        <source>Adds the new rules now, and removes the old ones after the last step.</source>
+        <translation>Fügt die neuen Regeln jetzt hinzu und entfernt die alten nach dem letzten Schritt.</translation>
+    </message>
+    <message>
+        <source>Stop sending, and let the publishers empty their queues.</source>
+        <translation>Senden Sie nicht weiter, und lassen Sie die Publisher ihre Warteschlangen leeren.</translation>
+    </message>
+    <message>
+        <source>The receivers get other addresses, so queued events would never arrive.</source>
+        <translation>Die Receiver bekommen andere Adressen, sodass wartende Ereignisse nie ankämen.</translation>
+    </message>
+    <message>
+        <source>The copy can take longer than those queues last.</source>
+        <translation>Das Kopieren kann länger dauern, als diese Warteschlangen reichen.</translation>
+    </message>
+    <message>
+        <source>Save the events and results</source>
+        <translation>Ereignisse und Ergebnisse sichern</translation>
+    </message>
+    <message>
+        <source>Run bin/analytics-backup.sh with the previous files of one node, as &quot;From one server to a cluster&quot; in the guide shows.</source>
+        <translation>Führen Sie bin/analytics-backup.sh mit den bisherigen Dateien eines Knotens aus, wie es „From one server to a cluster“ im Handbuch zeigt.</translation>
+    </message>
+    <message>
+        <source>Restore the events and results</source>
+        <translation>Ereignisse und Ergebnisse wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Run bin/analytics-backup.sh again. Without that, the new store is empty.</source>
+        <translation>Führen Sie bin/analytics-backup.sh erneut aus. Sonst ist der neue Speicher leer.</translation>
+    </message>
+    <message>
+        <source>Resume sending.</source>
+        <translation>Senden Sie wieder.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copies %n databases with the script.</source>
+        <translation>
+            <numerusform>Kopiert %n Datenbank mit dem Skript.</numerusform>
+            <numerusform>Kopiert %n Datenbanken mit dem Skript.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copies all tables of %1 to %2.</source>
+        <translation>Kopiert alle Tabellen von %1 nach %2.</translation>
+    </message>
+    <message>
+        <source>Without a copy, the nodes start with empty databases.</source>
+        <translation>Ohne Kopie starten die Knoten mit leeren Datenbanken.</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the new password.</source>
+        <translation>Gibt dem Benutzer der Knoten das neue Passwort.</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the new password, and no earlier. A running node would accept events and lose them.</source>
+        <translation>Gibt dem Benutzer der Knoten das neue Passwort, und nicht früher. Ein laufender Knoten würde Ereignisse annehmen und verlieren.</translation>
+    </message>
+    <message>
+        <source>Copies all tables of the cluster to the new HBase. Most begin with ANX or IDX.</source>
+        <translation>Kopiert alle Tabellen des Clusters in das neue HBase. Die meisten beginnen mit ANX oder IDX.</translation>
+    </message>
+    <message>
+        <source>Copies the folder /_data to the new HDFS.</source>
+        <translation>Kopiert den Ordner /_data in das neue HDFS.</translation>
+    </message>
+    <message>
+        <source>Pause before the event ports close. Afterwards, enter the previous receiver URL.</source>
+        <translation>Pausieren Sie, bevor die Ereignisports schließen. Tragen Sie danach die bisherige Receiver-URL ein.</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the previous password, while all nodes are stopped.</source>
+        <translation>Gibt dem Benutzer der Knoten das bisherige Passwort, während alle Knoten gestoppt sind.</translation>
+    </message>
+    <message>
+        <source>Nothing is copied back</source>
+        <translation>Nichts wird zurückkopiert</translation>
+    </message>
+    <message>
+        <source>The old stores are untouched, and lack what was written since the change.</source>
+        <translation>Die alten Speicher sind unverändert, und ihnen fehlt, was seit der Änderung geschrieben wurde.</translation>
+    </message>
+    <message>
+        <source>The server gets the new password in the pause.</source>
+        <translation>Der Server bekommt das neue Passwort in der Pause.</translation>
+    </message>
+    <message>
+        <source>The bundles in this folder are for %1, and their nodes would refuse those for %2. Another version is a new cluster, so choose another folder</source>
+        <translation>Die Bundles in diesem Ordner sind für %1, und ihre Knoten würden die für %2 ablehnen. Eine andere Version ist ein neuer Cluster, wählen Sie also einen anderen Ordner</translation>
+    </message>
+    <message>
+        <source>To restart a running node, follow its das-setup-backup/UNDO.txt.</source>
+        <translation>Um einen laufenden Knoten neu zu starten, folgen Sie seiner das-setup-backup/UNDO.txt.</translation>
+    </message>
+    <message>
+        <source>%1 does not take the new password yet</source>
+        <translation>%1 nimmt das neue Passwort noch nicht an</translation>
+    </message>
+    <message>
+        <source>Have it changed there only when all nodes have stopped.</source>
+        <translation>Lassen Sie es dort erst ändern, wenn alle Knoten gestoppt sind.</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14176,10 +14279,6 @@
             <numerusform>Trotzdem %n Bundle &amp;erstellen</numerusform>
             <numerusform>Trotzdem %n Bundles &amp;erstellen</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The administrator of each node installs its new zip.</source>
-        <translation>Der Administrator jedes Knotens installiert dessen neue ZIP-Datei.</translation>
     </message>
     <message>
         <source>Choose another folder</source>
@@ -14710,8 +14809,8 @@ vorher: %2</translation>
         <translation>Was geschehen wird</translation>
     </message>
     <message>
-        <source>Afterwards</source>
-        <translation>Danach</translation>
+        <source>What will have to be done</source>
+        <translation>Was zu tun sein wird</translation>
     </message>
 </context>
 <context>
@@ -15756,10 +15855,6 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <translation>Sie wurden in %1 erstellt.</translation>
     </message>
     <message>
-        <source>To take them back, run this in the folder of each node, and restart as UPDATE.txt describes: %1</source>
-        <translation>Um sie zurückzunehmen, führen Sie dies im Ordner jedes Knotens aus und starten Sie neu, wie in UPDATE.txt beschrieben: %1</translation>
-    </message>
-    <message>
         <source>No node was seen to have installed them.</source>
         <translation>Bei keinem Knoten wurde festgestellt, dass er sie installiert hat.</translation>
     </message>
@@ -15778,6 +15873,10 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     <message>
         <source>&amp;Undo...</source>
         <translation>&amp;Rückgängig machen...</translation>
+    </message>
+    <message>
+        <source>To take them back, run this in the folder of each node, and restart as das-setup-backup/UNDO.txt then describes: %1</source>
+        <translation>Um sie zurückzunehmen, führen Sie dies im Ordner jedes Knotens aus, und starten Sie so neu, wie es das-setup-backup/UNDO.txt dann beschreibt: %1</translation>
     </message>
 </context>
 <context>

@@ -12466,10 +12466,6 @@
         <translation>Spark no podría iniciarse.</translation>
     </message>
     <message>
-        <source>To restart a running node, follow its UPDATE.txt.</source>
-        <translation>Para reiniciar un nodo en ejecución, siga su UPDATE.txt.</translation>
-    </message>
-    <message>
         <source>Encrypt the connection</source>
         <translation>Cifrar la conexión</translation>
     </message>
@@ -14002,6 +13998,113 @@
         <source>The events of %1 are not stored, because two nodes have created its table at the same time</source>
         <translation>Los eventos de %1 no se almacenan, porque dos nodos han creado su tabla al mismo tiempo</translation>
     </message>
+    <message>
+        <source>Shows the change and its steps, and creates nothing</source>
+        <translation>Muestra el cambio y sus pasos, y no crea nada</translation>
+    </message>
+    <message>
+        <source>Adds the new rules now, and removes the old ones after the last step.</source>
+        <translation>Añade ahora las reglas nuevas, y quita las antiguas tras el último paso.</translation>
+    </message>
+    <message>
+        <source>Stop sending, and let the publishers empty their queues.</source>
+        <translation>Dejen de enviar, y esperen a que los publicadores vacíen sus colas.</translation>
+    </message>
+    <message>
+        <source>The receivers get other addresses, so queued events would never arrive.</source>
+        <translation>Los receptores reciben otras direcciones, así que los eventos en cola nunca llegarían.</translation>
+    </message>
+    <message>
+        <source>The copy can take longer than those queues last.</source>
+        <translation>La copia puede tardar más de lo que aguantan esas colas.</translation>
+    </message>
+    <message>
+        <source>Save the events and results</source>
+        <translation>Guardar los eventos y los resultados</translation>
+    </message>
+    <message>
+        <source>Run bin/analytics-backup.sh with the previous files of one node, as &quot;From one server to a cluster&quot; in the guide shows.</source>
+        <translation>Ejecute bin/analytics-backup.sh con los archivos anteriores de un nodo, como muestra «From one server to a cluster» en la guía.</translation>
+    </message>
+    <message>
+        <source>Restore the events and results</source>
+        <translation>Restaurar los eventos y los resultados</translation>
+    </message>
+    <message>
+        <source>Run bin/analytics-backup.sh again. Without that, the new store is empty.</source>
+        <translation>Ejecute de nuevo bin/analytics-backup.sh. Sin eso, el nuevo almacén está vacío.</translation>
+    </message>
+    <message>
+        <source>Resume sending.</source>
+        <translation>Reanuden el envío.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copies %n databases with the script.</source>
+        <translation>
+            <numerusform>Copia %n base de datos con el script.</numerusform>
+            <numerusform>Copia %n bases de datos con el script.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copies all tables of %1 to %2.</source>
+        <translation>Copia todas las tablas de %1 a %2.</translation>
+    </message>
+    <message>
+        <source>Without a copy, the nodes start with empty databases.</source>
+        <translation>Sin una copia, los nodos arrancan con bases de datos vacías.</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the new password.</source>
+        <translation>Da la nueva contraseña al usuario de los nodos.</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the new password, and no earlier. A running node would accept events and lose them.</source>
+        <translation>Da la nueva contraseña al usuario de los nodos, y no antes. Un nodo en marcha aceptaría eventos y los perdería.</translation>
+    </message>
+    <message>
+        <source>Copies all tables of the cluster to the new HBase. Most begin with ANX or IDX.</source>
+        <translation>Copia todas las tablas del clúster al nuevo HBase. La mayoría empieza por ANX o IDX.</translation>
+    </message>
+    <message>
+        <source>Copies the folder /_data to the new HDFS.</source>
+        <translation>Copia la carpeta /_data al nuevo HDFS.</translation>
+    </message>
+    <message>
+        <source>Pause before the event ports close. Afterwards, enter the previous receiver URL.</source>
+        <translation>Hagan una pausa antes de que se cierren los puertos de eventos. Después, introduzcan la URL anterior de los receptores.</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the previous password, while all nodes are stopped.</source>
+        <translation>Da la contraseña anterior al usuario de los nodos, mientras todos los nodos están detenidos.</translation>
+    </message>
+    <message>
+        <source>Nothing is copied back</source>
+        <translation>No se copia nada de vuelta</translation>
+    </message>
+    <message>
+        <source>The old stores are untouched, and lack what was written since the change.</source>
+        <translation>Los almacenes antiguos están intactos, y les falta lo que se escribió desde el cambio.</translation>
+    </message>
+    <message>
+        <source>The server gets the new password in the pause.</source>
+        <translation>El servidor recibe la nueva contraseña durante la pausa.</translation>
+    </message>
+    <message>
+        <source>The bundles in this folder are for %1, and their nodes would refuse those for %2. Another version is a new cluster, so choose another folder</source>
+        <translation>Los paquetes de esta carpeta son para %1, y sus nodos rechazarían los de %2. Otra versión es un clúster nuevo, así que elija otra carpeta</translation>
+    </message>
+    <message>
+        <source>To restart a running node, follow its das-setup-backup/UNDO.txt.</source>
+        <translation>Para reiniciar un nodo en marcha, siga su das-setup-backup/UNDO.txt.</translation>
+    </message>
+    <message>
+        <source>%1 does not take the new password yet</source>
+        <translation>%1 aún no acepta la nueva contraseña</translation>
+    </message>
+    <message>
+        <source>Have it changed there only when all nodes have stopped.</source>
+        <translation>Pida que se cambie allí solo cuando todos los nodos estén detenidos.</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14176,10 +14279,6 @@
             <numerusform>&amp;Crear %n paquete igualmente</numerusform>
             <numerusform>&amp;Crear %n paquetes igualmente</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The administrator of each node installs its new zip.</source>
-        <translation>El administrador de cada nodo instala su nuevo zip.</translation>
     </message>
     <message>
         <source>Choose another folder</source>
@@ -14710,8 +14809,8 @@ antes: %2</translation>
         <translation>Qué va a ocurrir</translation>
     </message>
     <message>
-        <source>Afterwards</source>
-        <translation>Después</translation>
+        <source>What will have to be done</source>
+        <translation>Lo que habrá que hacer</translation>
     </message>
 </context>
 <context>
@@ -15756,10 +15855,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <translation>Se crearon en %1.</translation>
     </message>
     <message>
-        <source>To take them back, run this in the folder of each node, and restart as UPDATE.txt describes: %1</source>
-        <translation>Para deshacerlos, ejecute esto en la carpeta de cada nodo y reinicie como describe UPDATE.txt: %1</translation>
-    </message>
-    <message>
         <source>No node was seen to have installed them.</source>
         <translation>No consta que ningún nodo los haya instalado.</translation>
     </message>
@@ -15778,6 +15873,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     <message>
         <source>&amp;Undo...</source>
         <translation>D&amp;eshacer...</translation>
+    </message>
+    <message>
+        <source>To take them back, run this in the folder of each node, and restart as das-setup-backup/UNDO.txt then describes: %1</source>
+        <translation>Para revertirlos, ejecute esto en la carpeta de cada nodo, y reinicie como describe después das-setup-backup/UNDO.txt: %1</translation>
     </message>
 </context>
 <context>

@@ -12466,10 +12466,6 @@
         <translation>O Spark não conseguiria iniciar.</translation>
     </message>
     <message>
-        <source>To restart a running node, follow its UPDATE.txt.</source>
-        <translation>Para reiniciar um nó em execução, siga o UPDATE.txt dele.</translation>
-    </message>
-    <message>
         <source>Encrypt the connection</source>
         <translation>Criptografar a conexão</translation>
     </message>
@@ -13808,7 +13804,7 @@
     </message>
     <message>
         <source>Enters what the tests find, such as the servers of HBase, into the empty keys of a plan without bundles or a deployment</source>
-        <translation>Insere o que os testes encontram, como os servidores do HBase, nas chaves vazias de um plano sem pacotes nem implantação</translation>
+        <translation>Insere o que os testes encontram, como os servidores do HBase, nas chaves vazias de um plano sem bundles nem implantação</translation>
     </message>
     <message>
         <source>Maven has failed: %1</source>
@@ -14002,6 +13998,113 @@
         <source>The events of %1 are not stored, because two nodes have created its table at the same time</source>
         <translation>Os eventos de %1 não são armazenados, porque dois nós criaram a sua tabela ao mesmo tempo</translation>
     </message>
+    <message>
+        <source>Shows the change and its steps, and creates nothing</source>
+        <translation>Mostra a alteração e os seus passos, e não cria nada</translation>
+    </message>
+    <message>
+        <source>Adds the new rules now, and removes the old ones after the last step.</source>
+        <translation>Adiciona agora as regras novas, e remove as antigas após o último passo.</translation>
+    </message>
+    <message>
+        <source>Stop sending, and let the publishers empty their queues.</source>
+        <translation>Parem de enviar, e deixem os publicadores esvaziarem as suas filas.</translation>
+    </message>
+    <message>
+        <source>The receivers get other addresses, so queued events would never arrive.</source>
+        <translation>Os receptores recebem outros endereços, por isso os eventos na fila nunca chegariam.</translation>
+    </message>
+    <message>
+        <source>The copy can take longer than those queues last.</source>
+        <translation>A cópia pode demorar mais do que essas filas aguentam.</translation>
+    </message>
+    <message>
+        <source>Save the events and results</source>
+        <translation>Salvar os eventos e os resultados</translation>
+    </message>
+    <message>
+        <source>Run bin/analytics-backup.sh with the previous files of one node, as &quot;From one server to a cluster&quot; in the guide shows.</source>
+        <translation>Execute bin/analytics-backup.sh com os arquivos anteriores de um nó, como mostra &quot;From one server to a cluster&quot; no guia.</translation>
+    </message>
+    <message>
+        <source>Restore the events and results</source>
+        <translation>Restaurar os eventos e os resultados</translation>
+    </message>
+    <message>
+        <source>Run bin/analytics-backup.sh again. Without that, the new store is empty.</source>
+        <translation>Execute bin/analytics-backup.sh novamente. Sem isso, o novo armazenamento fica vazio.</translation>
+    </message>
+    <message>
+        <source>Resume sending.</source>
+        <translation>Retomem o envio.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copies %n databases with the script.</source>
+        <translation>
+            <numerusform>Copia %n banco de dados com o script.</numerusform>
+            <numerusform>Copia %n bancos de dados com o script.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copies all tables of %1 to %2.</source>
+        <translation>Copia todas as tabelas de %1 para %2.</translation>
+    </message>
+    <message>
+        <source>Without a copy, the nodes start with empty databases.</source>
+        <translation>Sem uma cópia, os nós iniciam com bancos de dados vazios.</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the new password.</source>
+        <translation>Dá a nova senha ao usuário dos nós.</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the new password, and no earlier. A running node would accept events and lose them.</source>
+        <translation>Dá a nova senha ao usuário dos nós, e não antes. Um nó em execução aceitaria eventos e os perderia.</translation>
+    </message>
+    <message>
+        <source>Copies all tables of the cluster to the new HBase. Most begin with ANX or IDX.</source>
+        <translation>Copia todas as tabelas do cluster para o novo HBase. A maioria começa com ANX ou IDX.</translation>
+    </message>
+    <message>
+        <source>Copies the folder /_data to the new HDFS.</source>
+        <translation>Copia a pasta /_data para o novo HDFS.</translation>
+    </message>
+    <message>
+        <source>Pause before the event ports close. Afterwards, enter the previous receiver URL.</source>
+        <translation>Pausem antes que as portas de eventos fechem. Depois, informem a URL anterior dos receptores.</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the previous password, while all nodes are stopped.</source>
+        <translation>Dá a senha anterior ao usuário dos nós, enquanto todos os nós estão parados.</translation>
+    </message>
+    <message>
+        <source>Nothing is copied back</source>
+        <translation>Nada é copiado de volta</translation>
+    </message>
+    <message>
+        <source>The old stores are untouched, and lack what was written since the change.</source>
+        <translation>Os armazenamentos antigos estão intactos, e falta neles o que foi gravado desde a alteração.</translation>
+    </message>
+    <message>
+        <source>The server gets the new password in the pause.</source>
+        <translation>O servidor recebe a nova senha durante a pausa.</translation>
+    </message>
+    <message>
+        <source>The bundles in this folder are for %1, and their nodes would refuse those for %2. Another version is a new cluster, so choose another folder</source>
+        <translation>Os bundles desta pasta são para %1, e os seus nós recusariam os de %2. Outra versão é um novo cluster, por isso escolha outra pasta</translation>
+    </message>
+    <message>
+        <source>To restart a running node, follow its das-setup-backup/UNDO.txt.</source>
+        <translation>Para reiniciar um nó em execução, siga o seu das-setup-backup/UNDO.txt.</translation>
+    </message>
+    <message>
+        <source>%1 does not take the new password yet</source>
+        <translation>%1 ainda não aceita a nova senha</translation>
+    </message>
+    <message>
+        <source>Have it changed there only when all nodes have stopped.</source>
+        <translation>Peça que ela seja alterada lá só quando todos os nós estiverem parados.</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>
@@ -14176,10 +14279,6 @@
             <numerusform>Criar %n bund&amp;le mesmo assim</numerusform>
             <numerusform>Criar %n bund&amp;les mesmo assim</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The administrator of each node installs its new zip.</source>
-        <translation>O administrador de cada nó instala o novo zip desse nó.</translation>
     </message>
     <message>
         <source>Choose another folder</source>
@@ -14710,8 +14809,8 @@ antes: %2</translation>
         <translation>O que vai acontecer</translation>
     </message>
     <message>
-        <source>Afterwards</source>
-        <translation>Depois</translation>
+        <source>What will have to be done</source>
+        <translation>O que terá de ser feito</translation>
     </message>
 </context>
 <context>
@@ -15756,10 +15855,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Eles foram criados em %1.</translation>
     </message>
     <message>
-        <source>To take them back, run this in the folder of each node, and restart as UPDATE.txt describes: %1</source>
-        <translation>Para desfazê-los, execute isto na pasta de cada nó e reinicie como descreve o UPDATE.txt: %1</translation>
-    </message>
-    <message>
         <source>No node was seen to have installed them.</source>
         <translation>Não foi constatado que algum nó os tenha instalado.</translation>
     </message>
@@ -15778,6 +15873,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>&amp;Undo...</source>
         <translation>Des&amp;fazer...</translation>
+    </message>
+    <message>
+        <source>To take them back, run this in the folder of each node, and restart as das-setup-backup/UNDO.txt then describes: %1</source>
+        <translation>Para revertê-los, execute isto na pasta de cada nó, e reinicie como das-setup-backup/UNDO.txt então descreve: %1</translation>
     </message>
 </context>
 <context>

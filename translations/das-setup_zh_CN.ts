@@ -12420,10 +12420,6 @@
         <translation>Spark 将无法启动。</translation>
     </message>
     <message>
-        <source>To restart a running node, follow its UPDATE.txt.</source>
-        <translation>要重启运行中的节点，请按其 UPDATE.txt 操作。</translation>
-    </message>
-    <message>
         <source>Encrypt the connection</source>
         <translation>加密连接</translation>
     </message>
@@ -13944,11 +13940,117 @@
     </message>
     <message>
         <source>Restart all nodes together, before publishers connect</source>
-        <translation>请在发布者连接之前一起重启所有节点</translation>
+        <translation>请在发布端连接之前一起重启所有节点</translation>
     </message>
     <message>
         <source>The events of %1 are not stored, because two nodes have created its table at the same time</source>
         <translation>%1 的事件未被存储，因为两个节点同时创建了它的表</translation>
+    </message>
+    <message>
+        <source>Shows the change and its steps, and creates nothing</source>
+        <translation>显示变更及其步骤，不创建任何内容</translation>
+    </message>
+    <message>
+        <source>Adds the new rules now, and removes the old ones after the last step.</source>
+        <translation>现在添加新规则，并在最后一步之后删除旧规则。</translation>
+    </message>
+    <message>
+        <source>Stop sending, and let the publishers empty their queues.</source>
+        <translation>停止发送，并让发布端清空队列。</translation>
+    </message>
+    <message>
+        <source>The receivers get other addresses, so queued events would never arrive.</source>
+        <translation>接收器将使用其他地址，因此队列中的事件永远无法送达。</translation>
+    </message>
+    <message>
+        <source>The copy can take longer than those queues last.</source>
+        <translation>复制所需的时间可能超出这些队列的承受范围。</translation>
+    </message>
+    <message>
+        <source>Save the events and results</source>
+        <translation>保存事件和结果</translation>
+    </message>
+    <message>
+        <source>Run bin/analytics-backup.sh with the previous files of one node, as &quot;From one server to a cluster&quot; in the guide shows.</source>
+        <translation>按照指南中“From one server to a cluster”的说明，用某个节点原来的文件运行 bin/analytics-backup.sh。</translation>
+    </message>
+    <message>
+        <source>Restore the events and results</source>
+        <translation>恢复事件和结果</translation>
+    </message>
+    <message>
+        <source>Run bin/analytics-backup.sh again. Without that, the new store is empty.</source>
+        <translation>再次运行 bin/analytics-backup.sh。否则新的存储是空的。</translation>
+    </message>
+    <message>
+        <source>Resume sending.</source>
+        <translation>恢复发送。</translation>
+    </message>
+    <message numerus="yes">
+        <source>Copies %n databases with the script.</source>
+        <translation>
+            <numerusform>用脚本复制 %n 个数据库。</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Copies all tables of %1 to %2.</source>
+        <translation>将 %1 的所有表复制到 %2。</translation>
+    </message>
+    <message>
+        <source>Without a copy, the nodes start with empty databases.</source>
+        <translation>如果不复制，节点将以空数据库启动。</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the new password.</source>
+        <translation>为节点的用户设置新密码。</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the new password, and no earlier. A running node would accept events and lose them.</source>
+        <translation>此时才为节点的用户设置新密码，不得提前。运行中的节点会接受事件并将其丢失。</translation>
+    </message>
+    <message>
+        <source>Copies all tables of the cluster to the new HBase. Most begin with ANX or IDX.</source>
+        <translation>将集群的所有表复制到新的 HBase。其中大多数以 ANX 或 IDX 开头。</translation>
+    </message>
+    <message>
+        <source>Copies the folder /_data to the new HDFS.</source>
+        <translation>将文件夹 /_data 复制到新的 HDFS。</translation>
+    </message>
+    <message>
+        <source>Pause before the event ports close. Afterwards, enter the previous receiver URL.</source>
+        <translation>在事件端口关闭前暂停。之后填回原来的接收器 URL。</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the previous password, while all nodes are stopped.</source>
+        <translation>在所有节点停止期间，为节点的用户设回原来的密码。</translation>
+    </message>
+    <message>
+        <source>Nothing is copied back</source>
+        <translation>不会复制回任何内容</translation>
+    </message>
+    <message>
+        <source>The old stores are untouched, and lack what was written since the change.</source>
+        <translation>旧的存储保持不变，缺少变更之后写入的内容。</translation>
+    </message>
+    <message>
+        <source>The server gets the new password in the pause.</source>
+        <translation>服务器将在暂停期间获得新密码。</translation>
+    </message>
+    <message>
+        <source>The bundles in this folder are for %1, and their nodes would refuse those for %2. Another version is a new cluster, so choose another folder</source>
+        <translation>此文件夹中的节点包用于 %1，其节点会拒绝用于 %2 的节点包。其他版本属于新集群，请选择其他文件夹</translation>
+    </message>
+    <message>
+        <source>To restart a running node, follow its das-setup-backup/UNDO.txt.</source>
+        <translation>要重启运行中的节点，请按照其 das-setup-backup/UNDO.txt 操作。</translation>
+    </message>
+    <message>
+        <source>%1 does not take the new password yet</source>
+        <translation>%1 尚不接受新密码</translation>
+    </message>
+    <message>
+        <source>Have it changed there only when all nodes have stopped.</source>
+        <translation>请在所有节点停止后再在那里更改。</translation>
     </message>
 </context>
 <context>
@@ -14117,10 +14219,6 @@
         <translation>
             <numerusform>仍然创建 %n 个节点包(&amp;C)</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The administrator of each node installs its new zip.</source>
-        <translation>各节点的管理员安装该节点的新 zip 文件。</translation>
     </message>
     <message>
         <source>Choose another folder</source>
@@ -14644,8 +14742,8 @@ before: %2</source>
         <translation>将执行的操作</translation>
     </message>
     <message>
-        <source>Afterwards</source>
-        <translation>后续操作</translation>
+        <source>What will have to be done</source>
+        <translation>届时需要做什么</translation>
     </message>
 </context>
 <context>
@@ -15678,10 +15776,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>它们创建于 %1 中。</translation>
     </message>
     <message>
-        <source>To take them back, run this in the folder of each node, and restart as UPDATE.txt describes: %1</source>
-        <translation>要撤销它们，请在每个节点的文件夹中运行以下命令，并按 UPDATE.txt 的说明重启：%1</translation>
-    </message>
-    <message>
         <source>No node was seen to have installed them.</source>
         <translation>未发现有节点安装了它们。</translation>
     </message>
@@ -15700,6 +15794,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>&amp;Undo...</source>
         <translation>撤销(&amp;U)...</translation>
+    </message>
+    <message>
+        <source>To take them back, run this in the folder of each node, and restart as das-setup-backup/UNDO.txt then describes: %1</source>
+        <translation>要撤回它们，请在每个节点的文件夹中运行此命令，然后按照 das-setup-backup/UNDO.txt 的说明重启：%1</translation>
     </message>
 </context>
 <context>

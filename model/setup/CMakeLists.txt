@@ -117,7 +117,9 @@ das_add_model_library(output
     connections.cpp
     databasescript.cpp
     documenttemplate.cpp
+    databasemoves.cpp
     handover.cpp
+    pause.cpp
     linediff.cpp
     nodebundles.cpp
     nodeinstructions.cpp

@@ -25,6 +25,7 @@ class EventCluster(Cluster):
     """A cluster that receives events. REST_NODE is the ID of the node that is asked for records and searches."""
 
     REST_NODE = ''
+    port_offset = 0
 
     def __init__(self, program, store, pack, folder, pattern):
         super().__init__(program, store, pack, folder, pattern)
@@ -58,7 +59,7 @@ class EventCluster(Cluster):
 
         The publisher ends after it has emptied its queue.
         """
-        url = '{' + '|'.join(f'tcp://{self.hosts[node].address}:{EVENT_PORTS[protocol]}' for node in receivers) + '}'
+        url = '{' + '|'.join(f'tcp://{self.hosts[node].address}:{EVENT_PORTS[protocol] + self.port_offset}' for node in receivers) + '}'
         batches, is_finished = [], threading.Event()
         with self.publisher(protocol, url) as send:
             def send_steadily():
@@ -116,7 +117,7 @@ class EventCluster(Cluster):
         """Sends a request to java/events/RestApi.java on the node, by default REST_NODE, and returns the result."""
         context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
         context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
-        with contextlib.closing(http.client.HTTPSConnection(self.hosts[node or self.REST_NODE].address, 9443, timeout=timeout, context=context)) as server:
+        with contextlib.closing(http.client.HTTPSConnection(self.hosts[node or self.REST_NODE].address, 9443 + self.port_offset, timeout=timeout, context=context)) as server:
             server.request('POST' if body else 'GET', f'/analytics/{path}', body and json.dumps(body),
                            {'Authorization': 'Basic ' + base64.b64encode(f'admin:{self.admin_password()}'.encode()).decode()})
             response = server.getresponse()

@@ -11,6 +11,7 @@ from pathlib import Path
 
 from administrator import AdministratorPassword
 from availability import Availability
+from changes import ChangesFromZips
 from checks import Failure, report
 from encrypted import EncryptedPair
 from fullstop import FullStop
@@ -33,7 +34,7 @@ SCENARIOS = {'seven': SevenNodes, 'seven-one-folder': SevenNodesInOneFolder, 'ke
              'administrator': AdministratorPassword, 'availability': Availability, 'states-pair': PairStates, 'states-seven': SevenStates,
              'readme': ReadmePair, 'pair': DeployedPair, 'imported-pair': ImportedPair, 'first-hour': FirstHour, 'sandbox': Sandbox,
              'zips': PairFromZips, 'encrypted': EncryptedPair, 'full-stop': FullStop, 'pictures': Pictures,
-             'found-hadoop': FoundHadoop, 'hbase-pair': HBasePair}
+             'found-hadoop': FoundHadoop, 'hbase-pair': HBasePair, 'changes': ChangesFromZips}
 # The logs of MySQL and the publisher, of Hadoop, of the servers, and of Spark's executors.
 LOG_PATTERNS = ('*.log', 'node*/opt/*.log', 'node*/opt/**/logs/wso2carbon.log', 'node*/opt/**/work/app-*/*/std*',
                 'sandbox/servers/*.log', 'sandbox/node*/repository/logs/wso2carbon.log')

@@ -108,8 +108,30 @@ Result<BundleResult> createBundlesOnTerminal(const DeploymentInput &input,
              }});
 }
 
+/// Prints the review and the steps of the bundles. It writes nothing, and contacts no server.
+void previewBundles(const DeploymentInput &input, const PackInspectionResults &packs,
+                    CommandContext &context)
+{
+    const Result<BundleReview> review = reviewBundles(input, context.text(u"--out"_s));
+    if (!review)
+        return context.reportError(review.error());
+    QStringList printedLines;
+    printBundleReview(*review, printedLines, context);
+    Readiness readiness = rememberedReadiness(input, packsBehindBundles(input.plan, packs));
+    readiness.expectRefusals(review->review.changedPasswordNames);
+    const RemainingWork work =
+        remainingWork(*input.profile, input.plan, review->runbookDetails(readiness, false));
+    for (const QString &line : describeHandover(input.plan, work))
+        context.printMessage(line);
+    if (review->review.hasRefusedNodes())
+        context.exitCode = ExitUsage;
+}
+
 void runBundle(CommandContext &context)
 {
+    const bool isDryRun = context.hasFlag(u"--dry-run"_s);
+    if (isDryRun && rejectOptions({u"--accept"_s}, u"--dry-run"_s, context))
+        return;
     const std::optional<WritablePlan> plan =
         loadPlanToWrite(PlanUse::Bundles, bundleBaselines, context);
     if (!plan)
@@ -120,6 +142,8 @@ void runBundle(CommandContext &context)
     if (!packs)
         return;
     printPackWarnings(input, *packs, context);
+    if (isDryRun)
+        return previewBundles(input, *packs, context);
     const Result<BundleResult> result = createBundlesOnTerminal(input, *packs, context);
     if (!result)
         return context.reportError(result.error());
@@ -152,6 +176,8 @@ Command bundleCommand()
          {u"--out"_s, OptionKind::Required,
           Text::tr("The output folder. It is created if it is missing"), u"DIR"_s,
           Completion::folder()},
+         {u"--dry-run"_s, OptionKind::Flag,
+          Text::tr("Shows the change and its steps, and creates nothing")},
          fetchJarsOption(),
          acceptOption(kExportRisks),
          secretsOption()},

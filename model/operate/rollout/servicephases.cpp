@@ -6,6 +6,7 @@
 #include "setup/services/jdbc/jdbchelper.h"
 #include "setup/services/jdbc/nodesignin.h"
 #include "setup/services/preparedatabases.h"
+#include "setup/services/trypasswords.h"
 
 #include <algorithm>
 
@@ -170,7 +171,12 @@ Result<> testServices(Rollout &run)
         run.result.failedTests += refusalsOfKeptPassword(run);
     if (run.request.kind == DeploymentKind::Deploy &&
         replacedPasswordNames(run).contains(kSvnPasswordName))
-        run.result.failedTests += refusalsOfNewPasswords(run, {kSvnPasswordName});
+        run.result.failedTests += tryChangedPasswords(
+            {.names = {kSvnPasswordName},
+             .input = {.plan = run.input.plan,
+                       .profile = run.input.profile,
+                       .secrets = run.input.secrets}},
+            run.readiness, [&run] { return run.stopRequest() != StopRequest::None; });
     declineUnlessFailuresAreAccepted(run);
     return {};
 }

@@ -76,7 +76,7 @@ Result<QStringList> stageAndPlaceBundles(const DeploymentInput &input, const QSt
     if (details.changes.isEmpty())
         details.changes.append(changeOfPlanAlone(input.plan));
     details.changes.last().id = stamp.deployment;
-    const NodeBundles bundles(*input.profile, input.plan, details.changes.last());
+    const NodeBundles bundles(*input.profile, input.plan, details.changes, details.readiness);
     const auto writeBundle = [&](int index, const ChangeSet &changes) {
         changesOfNodes.append(withoutFiles(changes));
         return createZipInMemory(bundles.filesForNode(nodes[index], changes, stamp))
@@ -93,6 +93,7 @@ Result<QStringList> stageAndPlaceBundles(const DeploymentInput &input, const QSt
         stage.add(kClusterFolderName + u'/' + file.path, file.bytes);
     stage.markFilesAsOutdated({}, u"*.zip"_s); // Any other zip is the bundle of a removed node.
     stage.markFilesAsOutdated(kClusterFolderName + u'/', kCreationSqlFilePattern);
+    stage.markFilesAsOutdated(kClusterFolderName + u'/', kChangedPortsFileName);
     stage.addNote(changesToJson(details.changes));
     return stage.place();
 }

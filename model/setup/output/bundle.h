@@ -36,9 +36,9 @@ struct BundleFile {
 /// profile and the plan, which must outlive it.
 class NodeBundles {
 public:
-    /// UPDATE.txt begins with `change`, if that is known.
+    /// UPDATE.txt has the last of `changes` and its steps, if that is known.
     NodeBundles(const ProductProfile &profile, const ClusterPlan &plan,
-                std::optional<ClusterChange> change = {});
+                const QList<ClusterChange> &changes = {}, const Readiness &readiness = {});
 
     /// Returns the files of the bundle for `node`. `changes` must come from a ChangeCalculator.
     /// `furtherFiles` are added, and are installed like the other documents.
@@ -50,6 +50,7 @@ private:
     NodeNeeds m_needs;
     QByteArray m_storedPlan; ///< The JSON of planToStore().
     std::optional<ClusterChange> m_change;
+    Pause m_pause;
 };
 
 /// Returns node.sh and its parts, which are the same in every bundle.
@@ -65,6 +66,12 @@ QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterP
 
 /// Returns ports.csv, the list of firewall rules, with one line for each port and group of nodes.
 QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan);
+
+inline const QString kChangedPortsFileName = u"ports-changed.csv"_s;
+/// Returns the lines that ports.csv gains and loses, with a last column that says "add" or
+/// "remove". The result is empty if there are none.
+QByteArray changedPortsCsv(const ProductProfile &profile, const ClusterPlan &before,
+                           const ClusterPlan &after);
 
 /// Returns clients.md, which explains how to connect event publishers and a load balancer to the
 /// cluster. It is empty if the plan needs neither.

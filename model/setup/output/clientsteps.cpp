@@ -409,6 +409,12 @@ QList<ClientStep> publisherSetupSteps(const ProductProfile &profile, const Clust
     return steps;
 }
 
+QString receiverAddress(const ProductProfile &profile, const ClusterPlan &plan,
+                        const NodePlan &node)
+{
+    return nodeAddressWithPort(profile, plan, node, "thrift"_L1);
+}
+
 QString consoleUrl(const ProductProfile &profile, const ClusterPlan &plan)
 {
     return plan.nodes.isEmpty() ? QString() : consoleUrl(profile, plan, plan.nodes.first());

@@ -23,6 +23,10 @@ inline constexpr QLatin1StringView kCertificateFileName{"certificate.pem"};
 /// products). The list is empty if the plan has no receiver.
 QList<ClientStep> publisherSetupSteps(const ProductProfile &profile, const ClusterPlan &plan);
 
+/// Returns the host and port at which the URL of the publishers names the receiver `node`.
+QString receiverAddress(const ProductProfile &profile, const ClusterPlan &plan,
+                        const NodePlan &node);
+
 /// Returns the URL of the first node's management console, or an empty string if the plan has no
 /// nodes (facts: clients, web pages).
 QString consoleUrl(const ProductProfile &profile, const ClusterPlan &plan);

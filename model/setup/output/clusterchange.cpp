@@ -47,7 +47,7 @@ QStringList describeJars(const QStringList &fileNames, const QString &text)
 QList<NodePlan> ClusterChange::removedNodes() const
 {
     QList<NodePlan> nodes = earlierPlan ? earlierPlan->nodes : QList<NodePlan>();
-    nodes.removeIf([this](const NodePlan &node) { return hasNode(plan, node); });
+    nodes.removeIf([this](const NodePlan &node) { return findSameNode(plan, node) != nullptr; });
     return nodes;
 }
 
@@ -91,11 +91,12 @@ ClusterChange changeOfPlanAlone(const ClusterPlan &plan)
     return change;
 }
 
-bool hasNode(const ClusterPlan &plan, const NodePlan &node)
+const NodePlan *findSameNode(const ClusterPlan &plan, const NodePlan &node)
 {
-    return std::ranges::any_of(plan.nodes, [&node](const NodePlan &other) {
-        return other.id == node.id || other.endpoint() == node.endpoint();
-    });
+    if (const NodePlan *named = plan.node(node.id))
+        return named;
+    const auto renamed = std::ranges::find(plan.nodes, node.endpoint(), &NodePlan::endpoint);
+    return renamed == plan.nodes.end() ? nullptr : &*renamed;
 }
 
 QString describePasswordChange(const QString &name)

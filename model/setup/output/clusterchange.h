@@ -66,8 +66,8 @@ struct ClusterChange {
 /// new.
 ClusterChange changeOfPlanAlone(const ClusterPlan &plan);
 
-/// Returns true if `plan` has `node`, even under another name.
-bool hasNode(const ClusterPlan &plan, const NodePlan &node);
+/// Returns `node` as `plan` has it, even under another name, or else nullptr.
+const NodePlan *findSameNode(const ClusterPlan &plan, const NodePlan &node);
 
 /// Returns a translated sentence that says that the password `name` changes.
 QString describePasswordChange(const QString &name);

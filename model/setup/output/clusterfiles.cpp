@@ -128,6 +128,26 @@ QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan)
     return csv;
 }
 
+QByteArray changedPortsCsv(const ProductProfile &profile, const ClusterPlan &before,
+                           const ClusterPlan &after)
+{
+    const QByteArrayList oldLines =
+        portsCsv(profile, withConnectionsAddedFromJdbcUrls(before)).split('\n');
+    const QByteArrayList newLines =
+        portsCsv(profile, withConnectionsAddedFromJdbcUrls(after)).split('\n');
+    QByteArray rows;
+    const auto addMissing = [&rows](const QByteArrayList &lines, const QByteArrayList &others,
+                                    const char *action) {
+        for (const QByteArray &line : lines) {
+            if (!others.contains(line))
+                rows += line + ",\"" + action + "\"\n";
+        }
+    };
+    addMissing(newLines, oldLines, "add");
+    addMissing(oldLines, newLines, "remove");
+    return rows.isEmpty() ? rows : newLines.first() + ",\"change\"\n" + rows;
+}
+
 QByteArray clientsDocument(const ProductProfile &profile, const ClusterPlan &plan)
 {
     const EnglishTextScope english;
@@ -169,6 +189,11 @@ QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterP
         files.append({kCertificateFileName, firstNodeWithCertificate->certificatePem});
     files.append({{u"ports.csv"_s, portsCsv(profile, plan)},
                   {u"topology.svg"_s, topologyDrawingSvg(profile, plan, state)}});
+    const RemainingWork work = remainingWork(profile, originalPlan, details);
+    if (!work.changedPorts.isEmpty())
+        files.append({.path = kChangedPortsFileName, .bytes = work.changedPorts});
+    if (const QByteArray script = databaseCopyScript(work.pause.databaseMoves); !script.isEmpty())
+        files.append({.path = kCopyScriptFileName, .bytes = script});
     return files;
 }
 

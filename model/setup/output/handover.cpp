@@ -73,7 +73,13 @@ QList<HandoverStep> stepsForServices(const ClusterPlan &plan, const RemainingWor
         steps.append({{},
                       Text::tr("Databases"),
                       Text::tr("Nothing is left to do. The test found all of them.")});
-    if (work.needsFirewall)
+    if (!work.changedPorts.isEmpty())
+        steps.append({.section = u"firewall"_s,
+                      .title = Text::tr("Firewall administrator"),
+                      .task = Text::tr(
+                          "Adds the new rules now, and removes the old ones after the last step."),
+                      .clusterFiles = {kChangedPortsFileName}});
+    else if (work.needsFirewall)
         steps.append({u"firewall"_s,
                       Text::tr("Firewall administrator"),
                       work.isNewCluster()
@@ -174,6 +180,19 @@ HandoverStep routineStep(const QString &title, const QString &task, const QStrin
         .section = u"restart"_s, .title = title, .task = task, .nodes = nodes, .isRoutine = true};
 }
 
+HandoverStep stepThatPausesPublishers(const Pause &pause)
+{
+    return {
+        .section = u"clients"_s,
+        .title = Text::tr("Owners of the publishers"),
+        .task =
+            Text::tr("Stop sending, and let the publishers empty their queues.") + u' ' +
+            (pause.movesReceivers
+                 ? Text::tr(
+                       "The receivers get other addresses, so queued events would never arrive.")
+                 : Text::tr("The copy can take longer than those queues last."))};
+}
+
 /// Returns the steps that the installed nodes need before any of them stops.
 QList<HandoverStep> stepsBeforeRestart(const ClusterPlan &plan, const RemainingWork &work)
 {
@@ -190,6 +209,16 @@ QList<HandoverStep> stepsBeforeRestart(const ClusterPlan &plan, const RemainingW
         steps.append({u"check"_s, Text::tr("Change the administrator's password"),
                       adminPasswordChangeAdvice() + u". "_s +
                           Text::tr("Then give it to each publisher that signs in with it.")});
+    const bool pausesPublishers = hasReceivers && work.pause.pausesPublishers();
+    if (work.pause.convertsRecords) { // The tool reads the old store from the node's files.
+        if (pausesPublishers)
+            steps.append(stepThatPausesPublishers(work.pause));
+        steps.append(
+            {.section = u"restart"_s,
+             .title = Text::tr("Save the events and results"),
+             .task = Text::tr("Run bin/analytics-backup.sh with the previous files of one node, as "
+                              "\"From one server to a cluster\" in the guide shows.")});
+    }
     if (work.delivery == Delivery::Bundle && !work.isNewCluster())
         steps.append(routineStep(
             Text::tr("Install each zip on its node"),
@@ -207,6 +236,8 @@ QList<HandoverStep> stepsBeforeRestart(const ClusterPlan &plan, const RemainingW
         steps.append(routineStep(Text::tr("Read the instructions in each changed folder"), task,
                                  change.changedNodes));
     }
+    if (pausesPublishers && !work.pause.convertsRecords)
+        steps.append(stepThatPausesPublishers(work.pause));
     if (hasReceivers && work.needsFullStop)
         steps.append(
             routineStep(Text::tr("Close the event ports of all receivers"),
@@ -257,13 +288,25 @@ QList<HandoverStep> stepsForRestart(const ClusterPlan &plan, const RemainingWork
                                                     "another one's start.")
                                                .arg(firstStartOrder(plan).value(0).value(0)));
     start.startOrder = restartOrder(plan, change);
-    return {stop, start};
+    QList<HandoverStep> steps{stop};
+    for (const PauseTask &task : work.pause.tasks())
+        steps.append({.section = u"restart"_s,
+                      .title = task.title,
+                      .task = task.task,
+                      .clusterFiles = task.clusterFiles});
+    return steps << start;
 }
 
 QList<HandoverStep> stepsAfterRestart(const ClusterPlan &plan, const RemainingWork &work)
 {
     const QList<NodePlan> receivers = receiversInPreferredOrder(plan);
     QList<HandoverStep> steps;
+    if (work.pause.convertsRecords)
+        steps.append(
+            {.section = u"restart"_s,
+             .title = Text::tr("Restore the events and results"),
+             .task = Text::tr(
+                 "Run bin/analytics-backup.sh again. Without that, the new store is empty.")});
     if (work.needsFullStop && !receivers.isEmpty())
         steps.append(routineStep(
             Text::tr("Open the event ports"),
@@ -293,6 +336,10 @@ HandoverStep stepForPublishers(const ClusterPlan &plan, const RemainingWork &wor
         step.task = Text::tr("Trust the certificate, and enter the receiver URL.");
         step.clusterFiles.append(kCertificateFileName);
     }
+    if (!work.needsPublishers)
+        step = {.section = step.section, .title = step.title, .task = {}};
+    if (work.pause.pausesPublishers())
+        step.task = QString(step.task + u' ' + Text::tr("Resume sending.")).trimmed();
     return step;
 }
 
@@ -326,7 +373,8 @@ void limitToDifferences(RemainingWork &work, const ProductProfile &profile, Clus
     const bool hasOtherStore = store.kind != before.eventStore.kind ||
                                zooKeeperServers(store) != zooKeeperServers(before.eventStore);
     work.areDatabasesDone = false;
-    work.needsFirewall = portsCsv(profile, before) != portsCsv(profile, after);
+    work.changedPorts = changedPortsCsv(profile, before, after);
+    work.needsFirewall = !work.changedPorts.isEmpty();
     work.needsPublishers &= clientsDocument(profile, before) != clientsDocument(profile, after);
     work.needsDatabases &=
         !databaseCommands(profile, before).contains(databaseCommands(profile, after)) ||
@@ -350,10 +398,13 @@ void limitToNewNodes(RemainingWork &work)
 }
 
 RemainingWork workForChange(const ProductProfile &profile, const ClusterPlan &plan,
-                            const ClusterChange &change, const Readiness &readiness)
+                            const QList<ClusterChange> &changes, const Readiness &readiness)
 {
     using enum ServiceId;
-    RemainingWork work{.change = change, .readiness = readiness};
+    const ClusterChange &change = changes.last();
+    RemainingWork work{.change = change,
+                       .readiness = readiness,
+                       .pause = pauseOfChange(profile, changes, readiness)};
     for (QStringList group : firstStartOrder(plan)) {
         group.removeIf([&change](const QString &id) { return !change.newNodes.contains(id); });
         if (!group.isEmpty())
@@ -371,6 +422,7 @@ RemainingWork workForChange(const ProductProfile &profile, const ClusterPlan &pl
         return work.change.changedNodes.contains(node.id) &&
                !(isOnlyDashboard(node) && (before == nullptr || isOnlyDashboard(*before)));
     });
+    work.needsFullStop |= !work.change.changedNodes.isEmpty() && !work.pause.tasks().isEmpty();
     work.areDatabasesDone = readiness.isReady(Databases) &&
                             std::ranges::none_of(readiness.openRows(), [](const ReadinessRow &row) {
                                 return row.isAbout(Databases);
@@ -420,9 +472,10 @@ QString HandoverStep::startOrderText() const
 RemainingWork remainingWork(const ProductProfile &profile, const ClusterPlan &plan,
                             const RunbookDetails &details)
 {
-    QList<ClusterChange> earlier = details.changes;
-    const ClusterChange change = earlier.isEmpty() ? changeOfPlanAlone(plan) : earlier.takeLast();
-    RemainingWork work = workForChange(profile, plan, change, details.readiness);
+    const QList<ClusterChange> earlier = details.changes.mid(0, details.changes.size() - 1);
+    RemainingWork work = workForChange(
+        profile, plan, details.changes.isEmpty() ? QList{changeOfPlanAlone(plan)} : details.changes,
+        details.readiness);
     work.delivery = details.delivery;
     work.hasEarlierSteps = !std::ranges::all_of(earlier, &QStringList::isEmpty, specialSteps);
     return work;
@@ -444,7 +497,8 @@ QList<HandoverStep> handoverSteps(const ClusterPlan &plan, const RemainingWork &
                       ? Text::tr("Passes its shards to the other indexers, or searches can miss "
                                  "events. Then clears its passwords and its key.")
                       : Text::tr("Clears its passwords and its key.")));
-    if (work.needsPublishers)
+    if (work.needsPublishers ||
+        (work.pause.pausesPublishers() && !plan.nodesWith(Role::Receiver).isEmpty()))
         steps.append(stepForPublishers(plan, work));
     return steps;
 }
@@ -456,7 +510,7 @@ QStringList specialSteps(const ClusterChange &change)
         return {};
     QStringList lines;
     for (const HandoverStep &step :
-         handoverSteps(change.plan, workForChange(*profile, change.plan, change, {}))) {
+         handoverSteps(change.plan, workForChange(*profile, change.plan, {change}, {}))) {
         if (!step.isRoutine)
             lines.append(oneLine(step.text()));
     }

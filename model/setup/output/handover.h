@@ -6,6 +6,7 @@
 
 #include "setup/output/clusterchange.h"
 #include "setup/output/nodeinstructions.h"
+#include "setup/output/pause.h"
 #include "setup/prerequisites/readiness.h"
 
 namespace das {
@@ -37,6 +38,9 @@ struct RemainingWork {
     bool hasEarlierSteps = false; ///< True if an earlier change has specialSteps().
     Readiness readiness = {}; ///< Each of its warnings is a task for the service's administrator.
     Delivery delivery = Delivery::Bundle;
+    Pause pause = {};
+    /// The rules that the firewall gains and loses, as a CSV file. Empty if they are not known.
+    QByteArray changedPorts = {};
 
     bool isNewCluster() const { return change.isFirstInstallation(); }
     /// Returns the translated heading of the steps.

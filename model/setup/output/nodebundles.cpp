@@ -156,10 +156,11 @@ const QList<BundleFile> &nodeScriptFiles()
 }
 
 NodeBundles::NodeBundles(const ProductProfile &profile, const ClusterPlan &plan,
-                         std::optional<ClusterChange> change)
+                         const QList<ClusterChange> &changes, const Readiness &readiness)
     : m_needs(profile, plan),
       m_storedPlan(planToJson(planToStore(plan))),
-      m_change(std::move(change))
+      m_change(changes.isEmpty() ? std::nullopt : std::optional(changes.last())),
+      m_pause(pauseOfChange(profile, changes, readiness))
 {
 }
 
@@ -170,7 +171,7 @@ QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const ChangeSe
     const EnglishTextScope english;
     QList<BundleFile> files{
         {kStartHereFileName, startHere(m_needs, node, changes, stamp, delivery)},
-        {kUpdateFileName, updateInstructions(m_needs, node, stamp, delivery, m_change)}};
+        {kUpdateFileName, updateInstructions(m_needs, node, stamp, delivery, m_change, m_pause)}};
     QList<BundleFile> originals;
     for (const auto &[record, contents, original] : changes.bundledFiles) {
         if (contents)

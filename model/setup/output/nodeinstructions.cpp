@@ -49,6 +49,9 @@ QVariantMap startOrderValues(const NodeNeeds &needs, const NodePlan &node)
             {u"probes"_s, committer.isEmpty() ? probes.join(u" || "_s) : QString()},
             {u"makesFirstCommit"_s, hasOtherNodes && committer == node.id},
             {u"awaitedCommitter"_s, committer == node.id ? QString() : committer},
+            {u"awaitedNode"_s, committer.isEmpty() || earlierNodes.value(0).id == committer
+                                   ? QString()
+                                   : earlierNodes.value(0).id},
             {u"partner"_s, partners.value(0)}};
 }
 
@@ -179,11 +182,16 @@ QVariantMap firstStartValues(const ProductProfile &profile, const ClusterPlan &p
 }
 
 /// Returns the values for the steps of a restart (facts: event processing, full stop).
-QVariantMap restartValues(const NodeNeeds &needs, const NodePlan &node)
+QVariantMap restartValues(const NodeNeeds &needs, const NodePlan &node, const Pause &pause)
 {
     const ClusterPlan &plan = needs.plan();
-    const QStringList eventPorts =
+    constexpr qsizetype kMaxPortsOfIptables = 15;
+    QStringList eventPorts =
         node.roles.testFlag(Role::Receiver) ? needs.eventPorts(node) : QStringList();
+    eventPorts += pause.earlierEventPorts.value(node.id);
+    eventPorts.removeDuplicates();
+    eventPorts = eventPorts.mid(0, kMaxPortsOfIptables);
+    const bool hasTasks = !pause.tasks().isEmpty();
     const QString firstReceiver = preferredReceiverId(plan);
     return {
         {u"eventPorts"_s, eventPorts.join(u',')},
@@ -193,8 +201,8 @@ QVariantMap restartValues(const NodeNeeds &needs, const NodePlan &node)
         {u"earlierReceiver"_s, firstReceiver == node.id ? QString() : firstReceiver},
         {u"closesLast"_s, firstReceiver == node.id && plan.nodesWith(Role::Receiver).size() > 1},
         {u"hasOtherNodes"_s, plan.nodes.size() > 1},
-        {u"isOnlyDashboard"_s, plan.nodes.size() > 1 && isOnlyDashboard(node)},
-        {u"hasDashboardNodes"_s, std::ranges::any_of(plan.nodes, isOnlyDashboard)},
+        {u"isOnlyDashboard"_s, plan.nodes.size() > 1 && isOnlyDashboard(node) && !hasTasks},
+        {u"hasDashboardNodes"_s, std::ranges::any_of(plan.nodes, isOnlyDashboard) && !hasTasks},
         {u"rolelessCommand"_s, ownsIndexShards(needs.profile(), node)
                                    ? startCommandLine(needs.profile(), NodePlan(), false)
                                    : QString()}};
@@ -262,11 +270,12 @@ QByteArray startHere(const NodeNeeds &needs, const NodePlan &node, const ChangeS
 
 QByteArray updateInstructions(const NodeNeeds &needs, const NodePlan &node,
                               const BundleStamp &stamp, Delivery delivery,
-                              const std::optional<ClusterChange> &change)
+                              const std::optional<ClusterChange> &change, const Pause &pause)
 {
     const EnglishTextScope english;
     QVariantMap values = commonValues(needs, node, stamp, delivery);
-    values.insert(restartValues(needs, node));
+    values.insert(restartValues(needs, node, pause));
+    values.insert(pauseValues(pause));
     if (change && !change->isFirstInstallation())
         values.insert(changeValues(*change));
     return renderDocument(kUpdateFileName, values);

@@ -5,6 +5,7 @@
 /// person gets only the bundle or the folder, and are always English.
 
 #include "setup/output/clusterchange.h"
+#include "setup/output/pause.h"
 #include "setup/output/recordtext.h"
 
 namespace das {
@@ -27,6 +28,7 @@ QByteArray startHere(const NodeNeeds &needs, const NodePlan &node, const ChangeS
 /// and how the node leaves the cluster. It begins with `change`, if that is known.
 QByteArray updateInstructions(const NodeNeeds &needs, const NodePlan &node,
                               const BundleStamp &stamp, Delivery delivery,
-                              const std::optional<ClusterChange> &change = {});
+                              const std::optional<ClusterChange> &change = {},
+                              const Pause &pause = {});
 
 } // namespace das

@@ -24,10 +24,10 @@ NodeNeeds::NodeNeeds(const ProductProfile &profile, const ClusterPlan &plan)
     }
 }
 
-QStringList NodeNeeds::eventPorts(const NodePlan &node) const
+QStringList eventPortsOf(const PortAllocator &ports, const NodePlan &node)
 {
     QStringList numbers;
-    for (const EffectivePort &port : m_ports.portsOpenedBy(node)) {
+    for (const EffectivePort &port : ports.portsOpenedBy(node)) {
         if (port.peerKind == "clients"_L1)
             numbers.append(QString::number(port.number));
     }

@@ -21,6 +21,9 @@ struct SparkLink {
     QString kind() const { return leadsToServer ? u"server"_s : u"home"_s; }
 };
 
+/// Returns the numbers of the ports on which `node` receives events.
+QStringList eventPortsOf(const PortAllocator &ports, const NodePlan &node);
+
 /// NodeNeeds computes the values that all nodes of a plan share only once. It refers to the profile
 /// and the plan, which must outlive it.
 class NodeNeeds {
@@ -35,8 +38,7 @@ public:
     const QList<NetworkEndpoint> &services() const { return m_services; }
     const PortAllocator &ports() const { return m_ports; }
 
-    /// Returns the numbers of the ports on which `node` receives events.
-    QStringList eventPorts(const NodePlan &node) const;
+    QStringList eventPorts(const NodePlan &node) const { return eventPortsOf(m_ports, node); }
     /// Returns up to three nodes, of which one must run before the first start of `node`. The list
     /// is empty for the node that starts first.
     QList<NodePlan> earlierNodes(const NodePlan &node) const;

@@ -238,6 +238,8 @@ QVariantMap stepValues(const ProductProfile &profile, const ClusterPlan &plan,
                        {u"needsFirewall"_s, first.needsFirewall || work.needsFirewall},
                        {u"isNewCluster"_s, first.isNewCluster()},
                        {u"firstCommitter"_s, firstCommitterId(plan)}};
+    values.insert(pauseValues(work.pause));
+    values.insert(u"hasChangedPorts"_s, !work.changedPorts.isEmpty());
     QVariantList firstInstallation;
     if (!work.isNewCluster() && first.isNewCluster())
         firstInstallation.append(QVariantMap{{u"handover"_s, handoverValues(plan, first)}});

@@ -1,6 +1,7 @@
 #include "setup/prerequisites/readiness.h"
 
 #include "base/plan/databasetypes.h"
+#include "base/plan/secrets.h"
 #include "base/support/literals.h"
 #include "base/support/oneline.h"
 #include "base/support/text.h"
@@ -29,6 +30,8 @@ QString observationSentence(const ReadinessRow &row)
         return Text::tr("The password is right, but the databases were not checked.");
     case OtherPassword:
         return Text::tr("The nodes keep another password than the one that was tested.");
+    case AwaitsNewPassword:
+        return Text::tr("The server gets the new password in the pause.");
     case TestFailed:
         return Text::tr("The connection test failed.");
     case SignInRefused:
@@ -49,10 +52,26 @@ QString observationSentence(const ReadinessRow &row)
 
 } // namespace
 
+bool ReadinessRow::mayRefuse(const QString &name) const
+{
+    // A repository that everyone may read asks for the password only when a commit begins.
+    if (name == kSvnPasswordName)
+        return isAbout(ServiceId::Subversion) && state() == State::Error;
+    return name == kDatabasePasswordName && isAbout(ServiceId::Databases) &&
+           observation == Observation::SignInRefused;
+}
+
+bool ReadinessRow::hasSignedIn() const
+{
+    using enum Observation;
+    return isReady() || observation == DatabasesNotChecked || observation == OnlySignedIn ||
+           observation == DatabasesMissing;
+}
+
 State ReadinessRow::state() const
 {
     if (!isReady())
-        return observation <= Observation::OtherPassword ? State::NotChecked : State::Error;
+        return observation <= Observation::AwaitsNewPassword ? State::NotChecked : State::Error;
     return observation == Observation::Ready && !isDriverUntested ? State::Passed : State::Warning;
 }
 
@@ -62,6 +81,8 @@ ReadinessRow::Action ReadinessRow::action() const
     case Observation::Ready:
     case Observation::ReadyWithWarnings:
         return isDriverUntested ? Action::Test : Action::None;
+    case Observation::AwaitsNewPassword:
+        return Action::None;
     case Observation::OtherPassword:
         return Action::DeployPassword;
     case Observation::SignInRefused:
@@ -131,6 +152,24 @@ bool Readiness::isReady(ServiceId id) const
     QList<ReadinessRow> ownRows = rows;
     ownRows.removeIf([id](const ReadinessRow &row) { return !row.isAbout(id); });
     return !ownRows.isEmpty() && std::ranges::all_of(ownRows, &ReadinessRow::isReady);
+}
+
+bool Readiness::hasSignedIn(ServiceId id) const
+{
+    QList<ReadinessRow> ownRows = rows;
+    ownRows.removeIf([id](const ReadinessRow &row) { return !row.isAbout(id); });
+    return !ownRows.isEmpty() && std::ranges::all_of(ownRows, &ReadinessRow::hasSignedIn);
+}
+
+void Readiness::expectRefusals(const QStringList &changedNames)
+{
+    for (ReadinessRow &row : rows) {
+        if (std::ranges::any_of(changedNames,
+                                [&row](const QString &name) { return row.mayRefuse(name); })) {
+            row.observation = ReadinessRow::Observation::AwaitsNewPassword;
+            row.testedAt = {};
+        }
+    }
 }
 
 QStringList Readiness::missingJarNames() const

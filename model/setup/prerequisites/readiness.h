@@ -22,6 +22,7 @@ struct ReadinessRow {
         DatabasesNotChecked, ///< The sign-in works, but the test could not look at the databases.
         OnlySignedIn,        ///< The sign-in works, and the rest of the test has yet to run.
         OtherPassword,       ///< The nodes keep another password than the one that was tested.
+        AwaitsNewPassword,   ///< The server gets the new password only when all nodes have stopped.
         TestFailed,
         SignInRefused,
         DatabasesMissing, ///< The databases in `names` are missing, or lack their tables.
@@ -52,6 +53,9 @@ struct ReadinessRow {
     bool isAbout(ServiceIds ids) const { return service != nullptr && ids.testFlag(service->id); }
     /// Returns true if the test has passed, even if a warning or an untested driver leaves a doubt.
     bool isReady() const { return observation <= Observation::ReadyWithWarnings; }
+    /// Returns true if the server may have refused the password `name`.
+    bool mayRefuse(const QString &name) const;
+    bool hasSignedIn() const;
     State state() const;
     Action action() const;
     /// Returns "ok", "warning", "failing" or "not checked". The keyword is not translated.
@@ -72,12 +76,17 @@ struct Readiness {
     QStringList describeFailedTests() const;
     /// Returns true if there are rows for the service `id`, and all of them are ok.
     bool isReady(ServiceId id) const;
+    /// Returns true if each server of the service `id` is known to take the password.
+    bool hasSignedIn(ServiceId id) const;
     QStringList missingJarNames() const;
     /// Returns true if a database driver is among the missing jars. No server starts without it.
     bool lacksDriver() const;
     /// Withdraws the successful tests that rest on one of `passwordNames`, because the nodes keep
     /// other values for these passwords.
     void distrustPasswords(const QStringList &passwordNames);
+    /// Withdraws the refusals of the passwords `changedNames`, which the servers need not have yet.
+    /// The run tries them again, together with the previous ones.
+    void expectRefusals(const QStringList &changedNames);
 };
 
 } // namespace das

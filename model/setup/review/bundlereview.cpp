@@ -2,6 +2,7 @@
 
 #include "base/pack/packinspection.h"
 #include "base/pack/zippack.h"
+#include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
 #include "base/support/languages.h"
 #include "base/support/sha256.h"
@@ -56,8 +57,9 @@ void addWrittenFolders(EarlierBundles &earlier, const ClusterPlan &plan)
             continue;
         std::unique_ptr<PackSource> files = folderAsPack(folder);
         const NodeHistory history = historyOfFiles(*files, plan, node);
-        // People often try folders with other addresses at first.
-        if (history.isDeployed() && history.installed().identity.address == node.ip)
+        // People often try folders with other addresses or another version at first.
+        if (history.isDeployed() && history.installed().identity.address == node.ip &&
+            history.storedPlan().value_or(plan).product == plan.product)
             addEarlierBundle(earlier, plan, node, std::move(files), history);
     }
 }
@@ -91,6 +93,24 @@ EarlierBundles readEarlierBundles(const DeploymentInput &input, const QString &f
         earlier.changes = readChangesOfFolder(
             plan.node(earlier.newest->backups.firstKey())->folderOnThisComputer());
     return earlier;
+}
+
+/// Fails if the nodes that have the `earlier` bundles would refuse those of `input`.
+Result<> requireSameProduct(const DeploymentInput &input, const EarlierBundles &earlier,
+                            const QString &folder)
+{
+    QString product = earlier.changes.isEmpty() ? QString() : earlier.changes.last().plan.product;
+    if (earlier.newest && earlier.newest->plan)
+        product = earlier.newest->plan->product;
+    const ProductProfile *profile = profileById(product);
+    if (profile == nullptr || product == input.plan.product)
+        return {};
+    return fail(
+        Text::tr(
+            "The bundles in this folder are for %1, and their nodes would refuse those for %2. "
+            "Another version is a new cluster, so choose another folder")
+            .arg(profile->title, input.profile->title),
+        folder);
 }
 
 /// Returns the edits of `file` whose values are known to differ between its two versions.
@@ -220,13 +240,17 @@ Review reviewAsChange(OfflineReview whole, const DeploymentInput &input,
     return review;
 }
 
+Secrets passwordsOfEarlierBundles(const DeploymentInput &input, const EarlierBundles &earlier)
+{
+    const QString node = earlier.newest.value().backups.firstKey();
+    return installedPasswords(input, *input.plan.node(node), **earlier.zipByNode.constFind(node));
+}
+
 /// Returns `input` with the values that the `earlier` bundles have for the passwords `names`.
 DeploymentInput withEarlierPasswords(DeploymentInput input, const QStringList &names,
                                      const EarlierBundles &earlier)
 {
-    const QString node = earlier.newest.value().backups.firstKey();
-    const PackSource &zip = **earlier.zipByNode.constFind(node);
-    Secrets passwords = installedPasswords(input, *input.plan.node(node), zip);
+    Secrets passwords = passwordsOfEarlierBundles(input, earlier);
     passwords.removeIf(
         [&names](Secrets::iterator password) { return !names.contains(password.key()); });
     input.secrets.insert(passwords);
@@ -342,7 +366,8 @@ QList<ClusterChange> changesWithNewSet(const OfflineReview &planned, const Clust
     }
     // A node is not new merely because it was renamed, or because its earlier zip is missing.
     for (const NodePlan &node : plan.nodes) {
-        if ((node.wasImported() || (change.earlierPlan && hasNode(*change.earlierPlan, node))) &&
+        if ((node.wasImported() ||
+             (change.earlierPlan && findSameNode(*change.earlierPlan, node) != nullptr)) &&
             change.newNodes.removeOne(node.id)) {
             change.installedNodes.append(node.id);
             change.changedNodes.append(node.id);
@@ -371,8 +396,10 @@ Result<BundleReview> reviewBundles(const DeploymentInput &input, const QString &
                                    const ProgressCallback &progress)
 {
     const QList<Baseline> baselines = bundleBaselines(input);
+    const EarlierBundles earlier = readEarlierBundles(input, folder);
+    if (const Result<> fits = requireSameProduct(input, earlier, folder); !fits)
+        return std::unexpected(fits.error());
     return reviewOffline(input, baselines, progress).transform([&](OfflineReview whole) {
-        const EarlierBundles earlier = readEarlierBundles(input, folder);
         const Passwords passwords = whole.review.passwords;
         const QStringList missingNames = namesOf(passwords, Password::State::Missing);
         BundleReview result{whole.review, passwordRequestFor(input, whole.comparison)};
@@ -391,6 +418,8 @@ Result<BundleReview> reviewBundles(const DeploymentInput &input, const QString &
             result.review.passwords = passwords;
             result.review.changedPasswordNames.removeIf(
                 [&](const QString &name) { return missingNames.contains(name); });
+            if (!result.review.changedPasswordNames.isEmpty())
+                result.earlierPasswords = passwordsOfEarlierBundles(input, earlier);
         }
         if (std::ranges::any_of(earlier.changes, [](const ClusterChange &change) {
                 return change.unreadableEntry.has_value();

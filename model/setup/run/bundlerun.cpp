@@ -78,14 +78,14 @@ Result<> confirmFailedTestsOfBundles(BundleRun &run)
             return QDir(run.request.folder).exists(handedOverPath(node, Delivery::Bundle));
         });
     QStringList failures;
-    // A confirmed review includes the failed tests that were known.
-    if (replacesBundles || run.request.confirmedReview)
-        failures = readiness.describeFailedTests();
     if (replacesBundles)
-        failures += tryUntestedPasswords(
-            run.result.review.review.changedPasswordNames,
-            {.plan = input.plan, .profile = input.profile, .secrets = input.secrets}, readiness,
-            [&run] { return run.isStopRequested(); });
+        failures = failuresAgainstChange(
+            {.names = run.result.review.review.changedPasswordNames,
+             .input = {.plan = input.plan, .profile = input.profile, .secrets = input.secrets},
+             .earlierPasswords = run.result.review.earlierPasswords},
+            readiness, [&run] { return run.isStopRequested(); });
+    else if (run.request.confirmedReview) // It includes the failed tests that were known.
+        failures = readiness.describeFailedTests();
     if (!failures.isEmpty() &&
         (!run.callbacks.acceptFailedTests || !run.callbacks.acceptFailedTests(failures)))
         run.decline();

@@ -3,8 +3,10 @@
 #include "base/support/folderpaths.h"
 #include "base/support/posixfile.h"
 #include "setup/change/knownfiles.h"
+#include "setup/change/secretchoice.h"
 #include "setup/run/phases.h"
 #include "setup/run/stepcommands.h"
+#include "setup/services/trypasswords.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -336,6 +338,19 @@ Result<> reviewFolders(FolderRun &run)
     return {};
 }
 
+/// Returns the passwords of the first folder that gets another one.
+Secrets passwordsOfFolders(const FolderRun &run)
+{
+    for (const Baseline &baseline : run.baselines) {
+        if (run.comparison.pending.value(baseline.node.id)
+                .changes.effects.changedPasswordNames.isEmpty())
+            continue;
+        if (const Result<NodeFiles> files = openBaseline(baseline, *run.input.profile))
+            return installedPasswords(run.input, baseline.node, files->current());
+    }
+    return {};
+}
+
 /// Lets the user accept the failed tests of RunRequest::readiness if deployed folders are about to
 /// change. A new password is tried now, unless a test has done so.
 Result<> confirmFailedTests(FolderRun &run)
@@ -343,8 +358,13 @@ Result<> confirmFailedTests(FolderRun &run)
     if (std::ranges::any_of(run.comparison.pending, [](const PendingChanges &pending) {
             return !pending.changes.isNew && !pending.changes.files.isEmpty();
         }))
-        run.result.failedTests = run.request.readiness.describeFailedTests() +
-                                 refusalsOfNewPasswords(run, replacedPasswordNames(run));
+        run.result.failedTests = failuresAgainstChange(
+            {.names = replacedPasswordNames(run),
+             .input = {.plan = run.input.plan,
+                       .profile = run.input.profile,
+                       .secrets = run.input.secrets},
+             .earlierPasswords = passwordsOfFolders(run)},
+            run.readiness, [&run] { return run.stopRequest() != StopRequest::None; });
     declineUnlessFailuresAreAccepted(run);
     return {};
 }
@@ -450,9 +470,10 @@ Outcome outcomeOfFinishedFolderRun(const DeploymentResult &result, DeploymentKin
     if (kind != DeploymentKind::Undo)
         return {.headline = Text::tr("Nothing was changed")};
     const bool keepsNodes = result.review && !result.review->risks.contains(Risk::RemoveCluster);
-    return outcomeOfUndo(result, keepsNodes
-                                     ? Text::tr("To restart a running node, follow its UPDATE.txt.")
-                                     : QString());
+    return outcomeOfUndo(
+        result, keepsNodes
+                    ? Text::tr("To restart a running node, follow its das-setup-backup/UNDO.txt.")
+                    : QString());
 }
 
 } // namespace

@@ -67,8 +67,6 @@ Review beginReview(DeploymentRun &run, bool isFilesOnly);
 void confirmReview(DeploymentRun &run, const Review &review);
 /// Returns the names of the passwords that get another value on a deployed node.
 QStringList replacedPasswordNames(const DeploymentRun &run);
-/// Tries those of the new passwords `names` that no test has tried, and returns the refusals.
-QStringList refusalsOfNewPasswords(DeploymentRun &run, const QStringList &names);
 /// Declines the run unless the user accepts all of DeploymentResult::failedTests.
 void declineUnlessFailuresAreAccepted(DeploymentRun &run);
 

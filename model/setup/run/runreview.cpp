@@ -3,7 +3,6 @@
 #include "base/pack/homeinmemory.h"
 #include "base/pack/packfiles.h"
 #include "setup/change/settingrisks.h"
-#include "setup/services/trypasswords.h"
 
 namespace das {
 
@@ -121,13 +120,6 @@ QStringList replacedPasswordNames(const DeploymentRun &run)
             names += pending.changes.effects.changedPasswordNames;
     }
     return names;
-}
-
-QStringList refusalsOfNewPasswords(DeploymentRun &run, const QStringList &names)
-{
-    return tryUntestedPasswords(names, {run.input.plan, run.input.profile, run.input.secrets},
-                                run.readiness,
-                                [&run] { return run.stopRequest() != StopRequest::None; });
 }
 
 void declineUnlessFailuresAreAccepted(DeploymentRun &run)

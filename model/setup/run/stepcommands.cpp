@@ -275,9 +275,7 @@ QByteArray bundleArchive(const DeploymentRun &run, const QString &node, RestartN
 {
     const BundleStamp stamp{run.outline.deployment, run.identity.id(), run.identity.author(),
                             run.agreement.clusterId, restartNeed};
-    const NodeBundles bundles(
-        *run.input.profile, run.input.plan,
-        run.folderChanges.isEmpty() ? std::nullopt : std::optional(run.folderChanges.last()));
+    const NodeBundles bundles(*run.input.profile, run.input.plan, run.folderChanges, run.readiness);
     QStringList pathsForCheck{kRecordPath, kChecksumsPath};
     for (const BundleFile &script : nodeScriptFiles())
         pathsForCheck.append(script.path);

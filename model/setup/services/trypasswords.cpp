@@ -31,17 +31,37 @@ QList<ProbeReport> subversionSignIn(const ProbeInput &input, const CancelCheck &
     return std::ranges::any_of(reports, judgesPassword) ? reports : QList<ProbeReport>();
 }
 
-/// Replaces each row of `readiness` that rests on no test, if `results` say something about it.
-void addResults(Readiness &readiness, const ProbeInput &input, const TestResults &results)
-{
-    const QList<ReadinessRow> triedRows = assessReadiness(input, {}, results).rows;
-    for (const ReadinessRow &tried : triedRows) {
-        for (ReadinessRow &row : readiness.rows) {
-            if (row.service == tried.service && row.address == tried.address &&
-                tried.testedAt.isValid() && !row.testedAt.isValid())
-                row = tried;
-        }
+/// What a sign-in to the servers of one service has found.
+struct SignInTrial {
+    QList<ReadinessRow> rows;
+    QStringList refusals;
+
+    /// Returns the row about the same server as `row`, or nullptr if that was not reached.
+    const ReadinessRow *find(const ReadinessRow &row) const
+    {
+        const auto tried = std::ranges::find_if(rows, [&row](const ReadinessRow &each) {
+            return each.service == row.service && each.address == row.address &&
+                   each.testedAt.isValid();
+        });
+        return tried == rows.end() ? nullptr : &*tried;
     }
+};
+
+SignInTrial trySignIn(ServiceId id, const ProbeInput &input, const CancelCheck &isCancelled)
+{
+    const bool isDatabase = id == ServiceId::Databases;
+    const TestResult result{.reports = isDatabase ? databaseSignIns(input, isCancelled)
+                                                  : subversionSignIn(input, isCancelled),
+                            .time = QDateTime::currentDateTimeUtc()};
+    SignInTrial trial{.rows = assessReadiness(input, {}, {{id, result}}).rows, .refusals = {}};
+    for (const ProbeReport &report : result.reports) {
+        if (report.status == State::Error && isDatabase)
+            trial.refusals.append(report.summary);
+        else if (report.status == State::Error && judgesPassword(report))
+            trial.refusals.append(
+                Text::tr("%1: %2").arg(serviceWithId(id).title(), report.summary));
+    }
+    return trial;
 }
 
 bool hasTestOfEachServer(const Readiness &readiness, ServiceId id)
@@ -52,30 +72,59 @@ bool hasTestOfEachServer(const Readiness &readiness, ServiceId id)
            });
 }
 
+/// Tries the password `name` at the service `id`, unless a test has done so.
+QStringList tryPassword(const QString &name, ServiceId id, const PasswordChange &change,
+                        Readiness &readiness, const CancelCheck &isCancelled)
+{
+    QStringList refusals;
+    if (!hasTestOfEachServer(readiness, id)) {
+        const SignInTrial trial = trySignIn(id, change.input, isCancelled);
+        refusals = trial.refusals;
+        for (ReadinessRow &row : readiness.rows) {
+            if (const ReadinessRow *tried = trial.find(row);
+                tried != nullptr && !row.testedAt.isValid())
+                row = *tried;
+        }
+    }
+    const auto mayRefuse = [&name](const ReadinessRow &row) { return row.mayRefuse(name); };
+    if (!change.earlierPasswords.contains(name) || std::ranges::none_of(readiness.rows, mayRefuse))
+        return refusals;
+    ProbeInput earlierInput = change.input;
+    earlierInput.secrets.insert(change.earlierPasswords);
+    const SignInTrial earlier = trySignIn(id, earlierInput, isCancelled);
+    for (ReadinessRow &row : readiness.rows) {
+        if (const ReadinessRow *tried = earlier.find(row);
+            mayRefuse(row) && tried != nullptr && tried->hasSignedIn())
+            row.observation = ReadinessRow::Observation::AwaitsNewPassword;
+    }
+    return std::ranges::any_of(readiness.rows, mayRefuse) ? refusals : QStringList();
+}
+
 } // namespace
 
-QStringList tryUntestedPasswords(const QStringList &names, const ProbeInput &input,
-                                 Readiness &readiness, const CancelCheck &isCancelled)
+QStringList tryChangedPasswords(const PasswordChange &change, Readiness &readiness,
+                                const CancelCheck &isCancelled)
 {
-    using enum ServiceId;
-    const QDateTime now = QDateTime::currentDateTimeUtc();
-    TestResults results;
-    if (names.contains(kDatabasePasswordName) && !hasTestOfEachServer(readiness, Databases))
-        results[Databases] = {.reports = databaseSignIns(input, isCancelled), .time = now};
-    if (names.contains(kSvnPasswordName) && input.secrets.contains(kSvnPasswordName) &&
-        !hasTestOfEachServer(readiness, Subversion))
-        results[Subversion] = {.reports = subversionSignIn(input, isCancelled), .time = now};
-    if (results.isEmpty())
-        return {};
-    addResults(readiness, input, results);
-
-    QStringList refusals = refusalsIn(results[Databases].reports);
-    for (const ProbeReport &report : std::as_const(results[Subversion].reports)) {
-        if (report.status == State::Error && judgesPassword(report))
-            refusals.append(
-                Text::tr("%1: %2").arg(serviceWithId(Subversion).title(), report.summary));
-    }
+    QStringList refusals;
+    if (change.names.contains(kDatabasePasswordName))
+        refusals += tryPassword(kDatabasePasswordName, ServiceId::Databases, change, readiness,
+                                isCancelled);
+    if (change.names.contains(kSvnPasswordName) && change.input.secrets.contains(kSvnPasswordName))
+        refusals +=
+            tryPassword(kSvnPasswordName, ServiceId::Subversion, change, readiness, isCancelled);
     return refusals;
+}
+
+QStringList failuresAgainstChange(const PasswordChange &change, Readiness &readiness,
+                                  const CancelCheck &isCancelled)
+{
+    Readiness known = readiness;
+    const QStringList refusals = tryChangedPasswords(change, readiness, isCancelled);
+    for (qsizetype i = 0; i < known.rows.size(); ++i) {
+        if (known.rows[i].testedAt.isValid())
+            known.rows[i] = readiness.rows[i];
+    }
+    return known.describeFailedTests() + refusals;
 }
 
 } // namespace das

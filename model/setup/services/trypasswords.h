@@ -5,11 +5,25 @@
 
 namespace das {
 
-/// Tries those of the database and Subversion passwords in `names` for which `readiness` has no
-/// test, enters the results there, and returns a sentence for each refusal. A server that this
-/// computer cannot reach is left out. kDatabasePasswordName stands for the passwords of all
-/// database servers.
-QStringList tryUntestedPasswords(const QStringList &names, const ProbeInput &input,
-                                 Readiness &readiness, const CancelCheck &isCancelled = {});
+/// The passwords that installed nodes are about to get.
+struct PasswordChange {
+    /// kDatabasePasswordName stands for the passwords of all database servers.
+    QStringList names;
+    ProbeInput input; ///< It has the new passwords.
+    /// The passwords that the nodes have. A server that takes only such a one has not failed,
+    /// because it gets the new one while the nodes are stopped.
+    Secrets earlierPasswords = {};
+};
+
+/// Tries the new database and Subversion passwords for which `readiness` has no test, enters the
+/// results there, and returns a sentence for each refusal. A server that this computer cannot
+/// reach is left out.
+QStringList tryChangedPasswords(const PasswordChange &change, Readiness &readiness,
+                                const CancelCheck &isCancelled);
+
+/// Calls tryChangedPasswords(), and returns its refusals after the earlier tests that still count
+/// as failed.
+QStringList failuresAgainstChange(const PasswordChange &change, Readiness &readiness,
+                                  const CancelCheck &isCancelled);
 
 } // namespace das

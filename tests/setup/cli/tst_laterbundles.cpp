@@ -287,6 +287,100 @@ private slots:
         QVERIFY(updateText().contains("-> 3g"));
     }
 
+    void password_changes_on_its_server_while_the_nodes_are_stopped()
+    {
+        qputenv("DAS_SETUP_MYSQL_PASSWORD", "second");
+        bundle({"3. Stop all nodes", "4. Database administrator: Gives", "5. Start all nodes"},
+               {"Stop sending"});
+        const QByteArray text = updateText();
+        QVERIFY(text.indexOf("STOP, AS") < text.indexOf("the new password") &&
+                text.indexOf("the new password") < text.indexOf("START, AS"));
+        QVERIFY(text.indexOf("TO TAKE THE CHANGE BACK") < text.indexOf("the previous password"));
+        m_plan.connection().user = u"other"_s;
+        qputenv("DAS_SETUP_MYSQL_PASSWORD", "third");
+        bundle({}, {"Gives the nodes' user"});
+    }
+
+    void ports_of_the_running_server_are_closed_and_publishers_pause()
+    {
+        for (NodePlan &node : m_plan.nodes)
+            node.portOffset = 2;
+        bundle({"1. Firewall", "3. Owners of the publishers: Stop sending", "4. Close the event",
+                "Enter the receiver URL. Resume"},
+               {});
+        const QByteArray rules = readFile(path(u"out/cluster/ports-changed.csv"_s)).value();
+        QVERIFY2(QString::fromUtf8(rules).contains(
+                     QRegularExpression(uR"("7613".*"add"\n(.*\n)*.*"7611".*"remove")"_s)) &&
+                     !rules.contains("3306"),
+                 rules.constData());
+        QVERIFY(!updateText().contains("Do not restart them"));
+        m_plan.nodes[0].heapSize = u"3g"_s; // The last set may never be sent.
+        bundle({"Earlier changes have steps"}, {"Stop sending"});
+        QVERIFY2(QString::fromUtf8(updateText())
+                     .contains(QRegularExpression(u"dport {[^}]*7613[^}]*7611"_s)),
+                 updateText().constData());
+        QVERIFY(!QFile::exists(path(u"out/cluster/ports-changed.csv"_s)));
+    }
+
+    void moved_data_is_copied_data()
+    {
+        using Change = std::function<void(ClusterPlan &)>;
+        QTest::addColumn<Change>("change");
+        QTest::addColumn<QByteArray>("step");
+        const auto addRow = [](const char *name, const QByteArray &step, const Change &change) {
+            QTest::newRow(name) << change << step;
+        };
+        addRow("server", "databases with the script",
+               [](ClusterPlan &plan) { plan.connection().host = u"192.0.2.54"_s; });
+        addRow("name", "1 database with the script",
+               [](ClusterPlan &plan) { plan.databases.users.name = u"other"_s; });
+        addRow("merged", "Copies all tables of 192.0.2.53:3306/", [](ClusterPlan &plan) {
+            plan.databases.users.name = plan.databases.registry.name = u"both"_s;
+        });
+        addRow("kind of store", "Save the events", [](ClusterPlan &plan) {
+            plan.eventStore = samplePlan(Pattern::FullyDistributed, plan.product).eventStore;
+        });
+        addRow("further host", {},
+               [](ClusterPlan &plan) { plan.connection().host += u",192.0.2.54"_s; });
+        addRow("name of the same host", {}, [](ClusterPlan &plan) {
+            plan.hosts.append(
+                {.name = u"db"_s, .address = std::exchange(plan.connection().host, u"db"_s)});
+        });
+    }
+
+    void moved_data_is_copied()
+    {
+        QFETCH(const std::function<void(ClusterPlan &)>, change);
+        QFETCH(const QByteArray, step);
+        change(m_plan);
+        if (step.isEmpty())
+            bundle({"Stop all nodes"}, {"Copies", "Stop sending"});
+        else
+            bundle({step, "Stop sending", "Resume sending"}, {});
+        QCOMPARE(QFile::exists(path(u"out/cluster/copy-databases.sh"_s)), step.contains("script"));
+    }
+
+    void dry_run_has_the_steps_and_writes_nothing()
+    {
+        const QByteArray zip = readFile(path(u"out/node1.zip"_s)).value();
+        m_plan.databases.users.name = u"other"_s;
+        run({u"bundle"_s, u"--dry-run"_s, u"--out"_s, path(u"out"_s)},
+            {"Stop all nodes", "with the script"}, {"were created"});
+        QCOMPARE(readFile(path(u"out/node1.zip"_s)).value(), zip);
+    }
+
+    void other_version_replaces_no_bundles()
+    {
+        DeploymentInput input{.plan = m_plan,
+                              .secrets = {},
+                              .source = m_plan.source,
+                              .profile = profileById(u"wso2das-3.1.0"_s)};
+        input.plan.product = input.profile->id;
+        input.planFile = path(u"plan.dasplan"_s);
+        const Result<BundleReview> review = reviewBundles(input, path(u"out"_s));
+        QVERIFY(!review && review.error().message.contains("Another version is a new cluster"_L1));
+    }
+
     void comment_is_no_user_store()
     {
         writeFolders({}, {});
@@ -300,9 +394,9 @@ private slots:
             qputenv("DAS_SETUP_MYSQL_PASSWORD", password);
         };
         changePasswordWith("<!-- " + store + " -->", "second");
-        run({u"diff"_s}, {}, {"The user store in"});
+        writeFolders({}, {"The user store in"});
         changePasswordWith(store, "third");
-        run({u"diff"_s}, {"The user store in"}, {});
+        writeFolders({"The user store in"}, {});
     }
 
     void damaged_or_missing_zip_is_named()

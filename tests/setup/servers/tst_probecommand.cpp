@@ -221,9 +221,16 @@ private slots:
         for (const char *variable : {"DAS_SETUP_MYSQL_PASSWORD", "DAS_SETUP_SVN_PASSWORD"}) {
             const CliRun accepted = runCliCommand(command);
             QVERIFY2(accepted.exitCode == ExitDone, (accepted.out + accepted.err).constData());
-            const QByteArray before = readFile(output).value();
             const auto restorePassword = qScopeGuard(
                 [variable, password = qgetenv(variable)] { qputenv(variable, password); });
+            // The server still has the password of the nodes, as it should until they stop.
+            qputenv(variable, "next");
+            const CliRun next = runCliCommand(command);
+            QVERIFY2(next.exitCode == ExitDone &&
+                         (next.out + next.err).contains("Gives the nodes' user the new password"),
+                     next.err.constData());
+            // It has neither that of the nodes nor this one.
+            const QByteArray before = readFile(output).value();
             qputenv(variable, "mistyped");
             const CliRun refused = runCliCommand(command);
             QVERIFY2(refused.exitCode == ExitUsage && refused.err.contains("Access denied"),
@@ -234,8 +241,10 @@ private slots:
                      forced.err.constData());
         }
         const CliRun corrected = runCliCommand(command);
-        QVERIFY2(corrected.exitCode == ExitDone && !corrected.err.contains("failing"),
-                 corrected.err.constData());
+        const QByteArray text = corrected.out + corrected.err;
+        QVERIFY2(corrected.exitCode == ExitDone && !text.contains("failing") &&
+                     !text.contains("Gives the nodes' user"),
+                 text.constData());
     }
 
     void missing_database_is_reported_with_the_command_that_creates_it()

@@ -33,7 +33,7 @@ QStringList describeNewestBundleSet(const ClusterChange &set, const QString &fol
     QStringList lines{HistoryPage::tr("They were created in %1.").arg(folder)};
     if (!set.isFirstInstallation() && !set.unreadableEntry)
         lines.append(HistoryPage::tr("To take them back, run this in the folder of each node, and "
-                                     "restart as UPDATE.txt describes: %1")
+                                     "restart as das-setup-backup/UNDO.txt then describes: %1")
                          .arg(u"sh das-setup/node.sh undo "_s + set.id));
     return lines;
 }

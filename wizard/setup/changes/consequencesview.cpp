@@ -84,6 +84,8 @@ ConsequencesView::ConsequencesView()
     : m_heading(newHeading({}, 1.15)),
       m_restartLabel(new SecondaryLabel),
       m_restartOrder(new ChipRow),
+      m_steps(new CheckList(u"plannedSteps"_s, tr("What will have to be done"),
+                            CheckList::Appearance::Framed)),
       m_remarks(new CheckList(u"reviewRemarks"_s, tr("What will happen")))
 {
     m_restartLabel->setObjectName(u"restartText"_s);
@@ -91,31 +93,34 @@ ConsequencesView::ConsequencesView()
     m_restartOrder->setObjectName(u"restartOrder"_s);
     auto *column = newLayout<QVBoxLayout>(this);
     column->setContentsMargins(0, Grid(this).lines(1.0 / 2), 0, 0);
-    for (QWidget *part :
-         std::initializer_list<QWidget *>{m_heading, m_restartLabel, m_restartOrder, m_remarks})
+    for (QWidget *part : std::initializer_list<QWidget *>{m_heading, m_restartLabel, m_restartOrder,
+                                                          m_steps, m_remarks})
         column->addWidget(part);
     hide();
 }
 
 void ConsequencesView::showReview(const Review &review, const ClusterPlan &plan,
-                                  const QString &nextStep)
+                                  const NextSteps &nextSteps)
 {
     m_heading->setText(review.isFilesOnly && review.kind != DeploymentKind::Undo
-                           ? tr("Afterwards")
+                           ? tr("What will have to be done")
                            : tr("What will happen"));
     const QList<Chip> chips = chipsInRestartOrder(review, plan);
     m_restartOrder->setChips(chips);
     m_restartOrder->setVisible(!chips.isEmpty());
-    m_restartLabel->setText(
-        chips.isEmpty() ? QString(nextStep + u' ' + restartRequirementText(review)).trimmed()
-                        : restartOrderText(review));
+    const QString restartText =
+        nextSteps.rows.isEmpty() ? restartRequirementText(review) : QString();
+    m_restartLabel->setText(chips.isEmpty() ? QString(nextSteps.text + u' ' + restartText).trimmed()
+                                            : restartOrderText(review));
+    m_steps->setRows(nextSteps.rows);
+    m_steps->setVisible(!nextSteps.rows.isEmpty());
     m_restartLabel->setVisible(!m_restartLabel->text().isEmpty());
     QList<CheckRow> rows = rowsOfActions(review, plan);
     for (const QString &remark : review.remarks() + review.laterSteps)
         rows.append({u"remark%1"_s.arg(rows.size()), State::Hint, remark});
     m_remarks->setRows(rows);
     m_remarks->setVisible(!rows.isEmpty());
-    setVisible(!m_restartLabel->isHidden() || !rows.isEmpty());
+    setVisible(!m_restartLabel->isHidden() || !m_steps->isHidden() || !rows.isEmpty());
 }
 
 } // namespace das

@@ -1,12 +1,13 @@
 #pragma once
 
+#include "setup/changes/nextsteps.h"
+
 #include <QWidget>
 
 class QLabel;
 
 namespace das {
 
-class CheckList;
 class ChipRow;
 class SecondaryLabel;
 struct ClusterPlan;
@@ -20,13 +21,14 @@ class ConsequencesView : public QWidget {
 public:
     ConsequencesView();
 
-    /// Shows `nextStep` and the consequences of `review`, and hides the view if there are none.
-    void showReview(const Review &review, const ClusterPlan &plan, const QString &nextStep);
+    /// Shows `nextSteps` and the consequences of `review`, and hides the view if there are none.
+    void showReview(const Review &review, const ClusterPlan &plan, const NextSteps &nextSteps);
 
 private:
     QLabel *m_heading;
     SecondaryLabel *m_restartLabel;
     ChipRow *m_restartOrder;
+    CheckList *m_steps;
     CheckList *m_remarks;
 };
 

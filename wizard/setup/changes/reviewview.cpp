@@ -50,16 +50,16 @@ QPushButton *ReviewView::exportButton() const
     return m_drawing->exportButton();
 }
 
-void ReviewView::refresh(const ComparisonState &comparison, const QString &nextStep)
+void ReviewView::refresh(const ComparisonState &comparison, const NextSteps &nextSteps)
 {
-    m_nextStep = nextStep;
+    m_nextSteps = nextSteps;
     m_drawing->reload();
     showComparison(comparison);
 }
 
 void ReviewView::showQuestion(const RunQuestion &question)
 {
-    m_nextStep.clear();
+    m_nextSteps = {};
     m_diffsInView = &question.diffs;
     m_changesView->setDiffs(question.diffs);
     showSummary(question.review, true);
@@ -105,7 +105,7 @@ void ReviewView::showSummary(const Review &review, bool describesChange)
 {
     m_describesChange = describesChange;
     m_summary->showReview(describesChange ? review : Review(),
-                          describesChange ? m_nextStep : QString());
+                          describesChange ? m_nextSteps : NextSteps());
     m_lossBox->showReview(review);
     m_changedFileCount = review.changedFileCount();
 }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "setup/changes/nextsteps.h"
 #include "setup/changes/reviewtabs.h"
 
 class QPushButton;
@@ -37,8 +38,8 @@ public:
     /// Returns the link "Export drawing...". The caller must add it to a layout.
     QPushButton *exportButton() const;
 
-    /// Shows the current plan and `comparison`. `nextStep` is shown below a change.
-    void refresh(const ComparisonState &comparison, const QString &nextStep);
+    /// Shows the current plan and `comparison`. `nextSteps` are shown below a change.
+    void refresh(const ComparisonState &comparison, const NextSteps &nextSteps);
     /// Shows what a run has found, until the next refresh(). The drawing is not offered, because it
     /// cannot show an undo.
     void showQuestion(const RunQuestion &question);
@@ -65,7 +66,7 @@ private:
     LossBox *m_lossBox;
     /// The preview that m_changesView has. It is only compared, to detect that another one is due.
     const ReviewDiffs *m_diffsInView = nullptr;
-    QString m_nextStep;
+    NextSteps m_nextSteps;
     int m_changedFileCount = 0;
     bool m_describesChange = false;
 };

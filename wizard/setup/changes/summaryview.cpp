@@ -89,11 +89,11 @@ SummaryView::SummaryView(PlanSession &session)
     contentLayout()->addStretch();
 }
 
-void SummaryView::showReview(const Review &review, const QString &nextStep)
+void SummaryView::showReview(const Review &review, const NextSteps &nextSteps)
 {
     m_changeList->showReview(review);
     m_changeList->setVisible(!m_changeList->rows().isEmpty());
-    m_consequences->showReview(review, m_session.plan(), nextStep);
+    m_consequences->showReview(review, m_session.plan(), nextSteps);
 }
 
 QString SummaryView::changesText() const

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "frame/widgets/pagebody.h"
+#include "setup/changes/nextsteps.h"
 
 namespace das {
 
@@ -17,8 +18,8 @@ class SummaryView : public PageBody {
 public:
     explicit SummaryView(PlanSession &session);
 
-    /// Shows the changes of `review`. `nextStep` says how they reach the nodes.
-    void showReview(const Review &review, const QString &nextStep);
+    /// Shows the changes of `review`. `nextSteps` say how they reach the nodes.
+    void showReview(const Review &review, const NextSteps &nextSteps);
     /// Returns the listed changes as one text.
     QString changesText() const;
 

@@ -72,9 +72,9 @@ QString BundlesTarget::title(bool /*describesChange*/) const
     return tr("Create %n bundles for %1?", nullptr, count()).arg(session().name());
 }
 
-QString BundlesTarget::nextStepText() const
+std::optional<RunbookDetails> BundlesTarget::plannedHandover() const
 {
-    return tr("The administrator of each node installs its new zip.");
+    return changes().details().runbookDetails({}, false);
 }
 
 QList<CheckRow> BundlesTarget::checkRows()
@@ -146,8 +146,7 @@ void BundlesTarget::start()
     m_secretWarnings = rowsForSecretWarnings();
     m_isStopRequested = false;
     m_tasks.start([this, input = deploymentInputFromSession(session()), path = folder(),
-                   review = changes().details(),
-                   known = RunRequest{.readiness = session().connectionTests().readiness(packs())}](
+                   review = changes().details(), known = RunRequest{.readiness = readiness()}](
                       ClusterTask &task, const DeploymentInput & /*inputWithoutPasswords*/) {
         const BundleRequest request{
             .folder = path,

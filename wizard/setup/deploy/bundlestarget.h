@@ -25,7 +25,7 @@ public:
     void refresh() override;
     QString reasonNotReady() const override;
     QString title(bool describesChange) const override;
-    QString nextStepText() const override;
+    std::optional<RunbookDetails> plannedHandover() const override;
     QList<CheckRow> checkRows() override;
     PackInspectionResults packs() const override;
     bool lacksProductPack() const override;

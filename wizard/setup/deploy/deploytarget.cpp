@@ -1,5 +1,6 @@
 #include "setup/deploy/deploytarget.h"
 
+#include "frame/session/connectiontests.h"
 #include "setup/changes/changetexts.h"
 #include "setup/changes/interactiverun.h"
 #include "setup/changes/plannedchanges.h"
@@ -44,14 +45,18 @@ QList<CheckRow> rowsForHandover(const ClusterPlan &plan, const RemainingWork &wo
     return rows;
 }
 
-QList<CheckRow> rowsForTakingBack()
+QList<CheckRow> rowsForTakingBack(const Pause &pause)
 {
-    return {
+    QList<CheckRow> rows{
         {u"undo"_s, State::NotChecked, DeployTarget::tr("Undo the change on each node"),
          DeployTarget::tr("UPDATE.txt has the command under \"TO TAKE THE CHANGE BACK\". The nodes "
                           "then restart as they did for the change.")},
         {u"plan"_s, State::NotChecked, DeployTarget::tr("Restore the values in the plan"),
          DeployTarget::tr("Otherwise the next deployment brings the change back.")}};
+    for (const PauseTask &task : pause.tasksOfUndo())
+        rows.insert(rows.size() - 1,
+                    {.id = u"undo%1"_s.arg(rows.size()), .title = task.title, .detail = task.task});
+    return rows;
 }
 
 } // namespace
@@ -171,6 +176,29 @@ CheckRow DeployTarget::rowForImpossibleComparison(const QString &title) const
     return row;
 }
 
+Readiness DeployTarget::readiness() const
+{
+    Readiness readiness = m_session.connectionTests().readiness(packs());
+    if (const Review *review = comparison().review; review != nullptr && review->isFilesOnly)
+        readiness.expectRefusals(review->changedPasswordNames);
+    return readiness;
+}
+
+QList<CheckRow> DeployTarget::plannedSteps() const
+{
+    std::optional<RunbookDetails> details =
+        comparison().review == nullptr ? std::nullopt : plannedHandover();
+    if (!details || details->changes.isEmpty() || details->changes.last().isFirstInstallation())
+        return {};
+    details->readiness = readiness();
+    QList<CheckRow> rows;
+    for (const HandoverStep &step :
+         handoverSteps(plan(), remainingWork(*m_session.profile(), plan(), *details)))
+        rows.append(
+            {.id = u"plannedStep%1"_s.arg(rows.size()), .title = step.title, .detail = step.task});
+    return rows;
+}
+
 void DeployTarget::addHandover(DeployResult &result, const RemainingWork &work,
                                const QString &runbookPath,
                                const std::function<QString(const NodePlan &)> &pathOfNode) const
@@ -184,7 +212,8 @@ void DeployTarget::addHandover(DeployResult &result, const RemainingWork &work,
         !work.isNewCluster() && first.isNewCluster())
         result.foldedSteps.append({tr("The nodes are not installed yet"), rowsOfWork(first)});
     if (!work.isNewCluster())
-        result.foldedSteps.append({tr("How to take this change back"), rowsForTakingBack()});
+        result.foldedSteps.append(
+            {tr("How to take this change back"), rowsForTakingBack(work.pause)});
     result.changes = work.change.describe();
     result.stepsHeading = work.heading();
     if (const QString note = work.earlierStepsNote(); !note.isEmpty())

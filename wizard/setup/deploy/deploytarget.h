@@ -107,6 +107,14 @@ public:
     virtual QString subtitle(bool describesChange) const;
     /// Returns how a change reaches the nodes after this method, unless it does that itself.
     virtual QString nextStepText() const { return {}; }
+    /// Returns the changes and the kind of files that this method will hand over, if it knows them.
+    virtual std::optional<RunbookDetails> plannedHandover() const { return std::nullopt; }
+    /// Returns the steps that the result of this method will list for a change, unless the method
+    /// does them itself.
+    QList<CheckRow> plannedSteps() const;
+    /// Returns what the connection tests say. A method with a pause expects the refusal of a
+    /// password that changes.
+    Readiness readiness() const;
     /// Returns what this method adds to the ReadinessPanel.
     virtual QList<CheckRow> checkRows() { return {}; }
     /// Adds what this method has last seen on the hosts to the `rows` of a method that contacts no

@@ -12,6 +12,7 @@
 #include "setup/changes/plannedchanges.h"
 #include "setup/changes/reviewview.h"
 #include "setup/deploy/servicerows.h"
+#include "setup/review/reviewedchange.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -218,6 +219,15 @@ QString LocalDeployTarget::subtitle(bool describesChange) const
         .arg(review->lastDeployment->timeAndAuthor());
 }
 
+std::optional<RunbookDetails> LocalDeployTarget::plannedHandover() const
+{
+    const Review &review = changes().review();
+    ClusterChange change = changeOfReview(review, plan());
+    if (review.lastDeployment)
+        change.earlierPlan = review.lastDeployment->plan;
+    return RunbookDetails{.delivery = Delivery::Folder, .changes = {change}};
+}
+
 QString LocalDeployTarget::nextStepText() const
 {
     return std::ranges::any_of(plan().nodes, runsInOtherFolder)
@@ -341,7 +351,7 @@ void LocalDeployTarget::start()
 {
     startRun(runInFolders({.writesInPortions = true,
                            .skippedNodes = nodesIn(FolderState::NotChosen),
-                           .readiness = session().connectionTests().readiness(session().packs())}),
+                           .readiness = readiness()}),
              review());
 }
 

@@ -26,6 +26,7 @@ public:
     QString title(bool describesChange) const override;
     QString subtitle(bool describesChange) const override;
     QString nextStepText() const override;
+    std::optional<RunbookDetails> plannedHandover() const override;
     QList<CheckRow> checkRows() override;
     bool lacksProductPack() const override;
     QStringList missingPasswords() const override;

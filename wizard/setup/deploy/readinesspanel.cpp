@@ -132,7 +132,7 @@ void ReadinessPanel::paintEvent(QPaintEvent * /*event*/)
 
 void ReadinessPanel::refresh(DeployTarget &target, bool showsRemarks)
 {
-    const Readiness readiness = m_tests.readiness(target.packs());
+    const Readiness readiness = target.readiness();
     const QList<CheckRow> serviceRows = rowsForServices(readiness, target.createsDatabases());
     m_needs = serviceRows;
     const QList<CheckRow> targetRows = rowsOfTarget(target);

@@ -77,7 +77,8 @@ void ReviewArea::reset()
 
 void ReviewArea::refresh(DeployTarget &target)
 {
-    m_view->refresh(target.comparison(), target.nextStepText());
+    m_view->refresh(target.comparison(),
+                    {.text = target.nextStepText(), .rows = target.plannedSteps()});
     m_missing->refresh(target);
     m_panel->refresh(target, !m_view->describesChange());
     m_details->setRows(m_panel->detailedRows());

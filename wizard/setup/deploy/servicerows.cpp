@@ -74,6 +74,11 @@ CheckRow rowForObservation(const ReadinessRow &service, const QString &name)
                 State::NotChecked,
                 Text::tr("The databases of %1 were not checked").arg(name),
                 withFullStop(accepted)};
+    case AwaitsNewPassword:
+        return {.id = {},
+                .state = State::NotChecked,
+                .title = Text::tr("%1 does not take the new password yet").arg(name),
+                .detail = Text::tr("Have it changed there only when all nodes have stopped.")};
     case SignInRefused:
     case TestFailed:
         return {{}, State::Error, Text::tr("The test of %1 failed").arg(name)};
@@ -135,6 +140,8 @@ QList<CheckRow> rowsForService(PlanSession &session, PlanPage &page, const Readi
 
     const bool lacksDatabases = service.observation == ReadinessRow::Observation::DatabasesMissing;
     QList<ProbeReport> reports = reportsOfService(session, service);
+    if (service.observation == ReadinessRow::Observation::AwaitsNewPassword)
+        reports.clear();
     reports.removeIf([lacksDatabases](const ProbeReport &report) {
         return lacksDatabases && report.check == CheckId::Databases;
     });
