@@ -14317,6 +14317,10 @@
         <source>Have it changed there only when all nodes have stopped.</source>
         <translation>لا تطلب تغييرها هناك إلا بعد توقف كل العقد.</translation>
     </message>
+    <message>
+        <source>Running nodes lose events once their password changes on the server, so give them a new database user instead</source>
+        <translation>تفقد العقد العاملة الأحداث فور تغيّر كلمة مرورها على الخادم، لذا امنحها مستخدم قاعدة بيانات جديدًا بدلًا من ذلك</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

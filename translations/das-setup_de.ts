@@ -14105,6 +14105,10 @@
         <source>Have it changed there only when all nodes have stopped.</source>
         <translation>Lassen Sie es dort erst ändern, wenn alle Knoten gestoppt sind.</translation>
     </message>
+    <message>
+        <source>Running nodes lose events once their password changes on the server, so give them a new database user instead</source>
+        <translation>Laufende Knoten verlieren Ereignisse, sobald sich ihr Passwort auf dem Server ändert. Geben Sie ihnen daher lieber einen neuen Datenbankbenutzer</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

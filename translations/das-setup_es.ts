@@ -14105,6 +14105,10 @@
         <source>Have it changed there only when all nodes have stopped.</source>
         <translation>Pida que se cambie allí solo cuando todos los nodos estén detenidos.</translation>
     </message>
+    <message>
+        <source>Running nodes lose events once their password changes on the server, so give them a new database user instead</source>
+        <translation>Los nodos en marcha pierden eventos en cuanto su contraseña cambia en el servidor, así que deles mejor un nuevo usuario de base de datos</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

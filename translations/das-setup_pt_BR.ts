@@ -14105,6 +14105,10 @@
         <source>Have it changed there only when all nodes have stopped.</source>
         <translation>Peça que ela seja alterada lá só quando todos os nós estiverem parados.</translation>
     </message>
+    <message>
+        <source>Running nodes lose events once their password changes on the server, so give them a new database user instead</source>
+        <translation>Os nós em execução perdem eventos assim que a sua senha muda no servidor, por isso dê a eles um novo usuário de banco de dados</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

@@ -14052,6 +14052,10 @@
         <source>Have it changed there only when all nodes have stopped.</source>
         <translation>请在所有节点停止后再在那里更改。</translation>
     </message>
+    <message>
+        <source>Running nodes lose events once their password changes on the server, so give them a new database user instead</source>
+        <translation>密码一旦在服务器上更改，运行中的节点就会丢失事件，因此请改为给它们一个新的数据库用户</translation>
+    </message>
 </context>
 <context>
     <name>das::AccessPanel</name>

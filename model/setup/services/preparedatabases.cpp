@@ -166,7 +166,10 @@ Result<QString> testDatabasePasswords(const DeploymentInput &input, const Cancel
     const auto refusal = std::ranges::find(signIns, State::Error, &ProbeReport::status);
     if (refusal != signIns.end())
         return fail(
-            Text::tr("The new database password was not written: %1").arg(refusal->summary));
+            Text::tr("The new database password was not written: %1").arg(refusal->summary) +
+            u". "_s +
+            Text::tr("Running nodes lose events once their password changes on the server, so give "
+                     "them a new database user instead"));
     return signIns.isEmpty() ||
                    std::ranges::count(signIns, State::NotChecked, &ProbeReport::status) > 0
                ? Text::tr("This computer could not test the new database password.")
