@@ -57,7 +57,7 @@ private slots:
                                          .changes = {}});
         m_fixture->regenerateBundle();
         QCOMPARE(QProcess::execute(u"chmod"_s, {u"-R"_s, u"777"_s, m_fixture->bundle}), 0);
-        VERIFY_RUN(install(), 0, "written");
+        VERIFY_RUN(install(), 0, "has the bundle");
         QCOMPARE(fileMode(m_fixture->home + u'/' + m_fixture->jar), 0644U);
         QCOMPARE(fileMode(m_fixture->home + u"/bin/added.sh"_s), 0755U);
         QCOMPARE(fileMode(m_fixture->home + u"/START-HERE.txt"_s), 0644U);
@@ -85,7 +85,7 @@ private slots:
         QVERIFY(BundleScriptFixture::snapshotProductFiles(m_fixture->home) == before);
 
         QVERIFY(QFile::remove(volume + u"/log"_s));
-        VERIFY_RUN(install(), 0, "written");
+        VERIFY_RUN(install(), 0, "has the bundle");
         QCOMPARE(fileContent(carbonXml), m_fixture->changes.files.first().after);
         QCOMPARE(fileMode(carbonXml), 0640U);
         QCOMPARE(fileContent(m_fixture->home + u'/' + m_fixture->jar), QByteArray("j\0r", 3));

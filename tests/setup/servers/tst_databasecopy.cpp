@@ -100,7 +100,9 @@ private slots:
             server
                 .run({u"SELECT nextval('ids'), encode(data, 'hex') FROM um_user WHERE id = 1"_s},
                      u"new-users"_s)
-                .trimmed(),
+                .trimmed()
+                .split('\n')
+                .last(),
             "3|ff0027");
     }
 };

@@ -385,6 +385,49 @@ private slots:
         QCOMPARE(review.driver.headline(), u"7 bundles with %1 changes"_s.arg(count));
     }
 
+    void review_has_the_steps_of_the_result()
+    {
+        SampleReview review;
+        test::WizardDriver &driver = review.driver;
+        driver.usePackThatNeedsNoJars();
+        review.openWithPasswords();
+        review.createBundles();
+        const auto stepsIn = [&driver](const QString &list) {
+            QStringList lines;
+            for (const CheckRow &row : driver.find<CheckList>(list)->rows())
+                lines.append(row.title + u": "_s + row.detail);
+            return lines;
+        };
+        const auto verifySteps = [&](const QString &text) {
+            QTRY_VERIFY_WITH_TIMEOUT(stepsIn(u"plannedSteps"_s).join(u' ').contains(text),
+                                     kBackgroundWorkTimeoutMs);
+            review.waitUntilReady();
+            const QStringList planned = stepsIn(u"plannedSteps"_s);
+            QCOMPARE(planned.filter(u"Stop all nodes"_s).size(), 1);
+            driver.saveScreenshot(u"review-steps"_s);
+            review.createBundles();
+            QCOMPARE(stepsIn(u"resultSteps"_s), planned);
+        };
+        review.session.update({}, [](ClusterPlan &plan) {
+            plan.nodes.removeIf([](const NodePlan &node) { return node.id == "indexer2"_L1; });
+        });
+        verifySteps(u"Passes its shards"_s);
+
+        review.session.connectionTests().setTaskFactory([](const ProbeInput &) {
+            return QList{test::fakeConnectionTest(
+                ServiceId::Databases, u"192.0.2.53:3306"_s, {},
+                {{},
+                 {.id = CheckId::SignIn, .status = State::Error, .summary = u"Access denied"_s}})};
+        });
+        review.session.update({},
+                              [](ClusterPlan &plan) { plan.databases.users.name = u"other"_s; });
+        review.session.passwords().set(kDatabasePasswordName, u"next"_s);
+        review.session.connectionTests().start(ServiceId::Databases);
+        driver.waitForDetail(u"does not take the new password yet"_s);
+        QCOMPARE(review.problemLines().filter(u"Access denied"_s), QStringList());
+        verifySteps(u"user the new password"_s);
+    }
+
     void footer_leads_to_what_it_asks_for()
     {
         SampleReview review;
