@@ -225,7 +225,8 @@ run_install() {
     find_server
     find_newest_backup
     if [ -n "$changes" ]; then
-        if [ -z "$is_check_only" ] && [ ! -f "$record" ] && ! has_run "$home"; then
+        get "$bundle/$record" follows
+        if [ -z "$is_check_only$value" ] && [ ! -f "$record" ] && ! has_run "$home"; then
             is_brief=yes # Nothing is replaced but the product's defaults. --check lists them.
         fi
         review_settings "$record" "$bundle/$record"

@@ -27,7 +27,7 @@ using namespace test;
 
 namespace {
 
-const QString kDriver = u"mysql-connector-java-5.1.49.jar"_s;
+const QString kDriver = u"mysql-connector-j-8.0.33.jar"_s;
 const QString kPassword = u"service-Passw0rd"_s;
 
 /// Creates the site's network. The address of the sample plan's database server stands for all

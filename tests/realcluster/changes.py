@@ -32,9 +32,9 @@ class ChangesFromZips(EventPair):
         first_password, self.password = self.password, NEW_PASSWORD
         steps = self.hand_over('UPDATE.txt')
         expect('the password changes in the pause', re.search(r'(?s)Stop all nodes.*the new password.*Start all nodes', steps), steps)
-        self.restart('password', 'INSTALL', steps, lambda: self.database.execute(f"ALTER USER das IDENTIFIED BY '{NEW_PASSWORD}'"))
+        self.restart('password', 'INSTALL', steps, self.set_password_on_server)
         self.password = first_password
-        self.restart('oldpassword', 'TO TAKE THE CHANGE BACK', '', lambda: self.database.execute(f"ALTER USER das IDENTIFIED BY '{first_password}'"))
+        self.restart('oldpassword', 'TO TAKE THE CHANGE BACK', '', self.set_password_on_server)
         self.hand_over('UPDATE.txt')  # The next change is compared with the restored values.
 
     def change_port_offset_and_undo(self) -> None:
@@ -79,6 +79,9 @@ class ChangesFromZips(EventPair):
 
         self.restart('address', 'INSTALL', steps, renumber)
 
+    def set_password_on_server(self) -> None:
+        self.database.execute(f"ALTER USER das IDENTIFIED BY '{self.password}'")
+
     def set_port_offset(self, offset: int) -> None:
         for node in self.plan['nodes']:
             node['portOffset'] = offset
@@ -94,8 +97,9 @@ class ChangesFromZips(EventPair):
             return list(pool.map(lambda administrator: administrator.follow(*titles), self.administrators))
 
     def run_script(self, name: str, *arguments: os.PathLike) -> None:
-        result = subprocess.run(['sh', self.folder / 'bundles/cluster' / name, *arguments], input=f'{self.password}\n' * 2, text=True, check=False,
-                                capture_output=True, env={'PATH': f'{self.store.mysql}/bin:{os.environ["PATH"]}'})
+        result = subprocess.run(['sh', self.folder / 'bundles/cluster' / name, *arguments], input=f'{self.password}\n' * 2,
+                                text=True, check=False, capture_output=True,
+                                env={'PATH': f'{self.store.mysql}/bin:{os.environ["PATH"]}'})
         expect(f'{name} succeeds', result.returncode == 0, result.stdout + result.stderr)
 
     def restart(self, name: str, first_step: str, steps: str, in_pause: Callable[[], object]) -> list[str]:

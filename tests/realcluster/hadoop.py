@@ -54,7 +54,8 @@ def drop_unlisted_connections(host: Host, rules: list[dict[str, str]], trusted: 
     lines = ['ct state established,related accept', 'iif lo accept', f'ip saddr {{ {", ".join(trusted)} }} accept']
     lines += [f'ip saddr {{ {", ".join(rule["from addresses"].split())} }} tcp dport {rule["port"]} accept'
               for rule in rules if host.address in rule['to addresses'].split() and rule['from addresses']]
-    (host.root / 'tmp/rules').write_text('\n'.join(['table ip site { chain input { type filter hook input priority 0; policy drop;', *lines, '}\n}\n']))
+    chain = 'table ip site { chain input { type filter hook input priority 0; policy drop;'
+    (host.root / 'tmp/rules').write_text('\n'.join([chain, *lines, '}\n}\n']))
     run('ip', 'netns', 'exec', host.name, 'nft', '-f', host.root / 'tmp/rules')
 
 
@@ -103,7 +104,8 @@ class FoundHadoop(SevenNodes):
         outputs = [first.follow('START')]
         with concurrent.futures.ThreadPoolExecutor(len(administrators)) as pool:
             outputs += pool.map(lambda administrator: administrator.follow('START'), administrators.values())
-        expect('no host check has an objection', not [output for output in outputs if 'warning ' in output or '--accept' in output], outputs)
+        objections = [output for output in outputs if 'warning ' in output or '--accept' in output]
+        expect('no host check has an objection', not objections, objections)
         expect('all seven servers run', list(self.servers()) == list(self.hosts), self.servers())
         self.wait_until_events_are_stored('receiver1')
 

@@ -184,7 +184,10 @@ private slots:
         QList<RecordedSetting> &settings = m_fixture->changes.settings;
         settings = {{u"colour"_s, u"red"_s, u"green"_s, u"Colour"_s}};
         m_fixture->regenerateBundle();
-        VERIFY_RUN(install(), 0, "Colour: red -> green\n");
+        VERIFY_RUN(run(u"install"_s, {u"--check"_s}), 1, "Colour: red -> green\n");
+        const ScriptRun first = install();
+        VERIFY_RUN(first, 0, "its first configuration");
+        QVERIFY2(!first.mentions("Colour") && !first.mentions("written"), qPrintable(first.output));
         const QString firstId = m_fixture->bundleId;
 
         settings = {{u"colour"_s, u"edited"_s, u"blue"_s, u"Colour"_s}};

@@ -64,7 +64,7 @@ private slots:
         fixture.chownInstallationFolder(BundleScriptFixture::kInstallationOwnerUid);
         fixture.plan.ssh.timeoutSeconds = 3;
         fixture.regenerateBundle();
-        VERIFY_RUN(run(u"install"_s), 0, fixture.carbonXmlPath);
+        VERIFY_RUN(run(u"install"_s), 0, "has the bundle");
         VERIFY_RUN(run(u"start --accept failed-check"_s), 0, "is running with these files");
         fixture.changes.files.first().after = "later";
         fixture.regenerateBundle();

@@ -237,13 +237,13 @@ private slots:
                      refused.err.constData());
             QCOMPARE(readFile(output).value(), before);
             const CliRun forced = runCliCommand(command + QStringList{u"--accept=failed-test"_s});
-            QVERIFY2(forced.exitCode == ExitDone && forced.err.contains("failing"),
+            QVERIFY2(forced.exitCode == ExitDone && forced.err.contains("Time of the test"),
                      forced.err.constData());
         }
         const CliRun corrected = runCliCommand(command);
         const QByteArray text = corrected.out + corrected.err;
-        QVERIFY2(corrected.exitCode == ExitDone && !text.contains("failing") &&
-                     !text.contains("Gives the nodes' user"),
+        QVERIFY2(corrected.exitCode == ExitDone && !text.contains("refused the sign-in") &&
+                     !text.contains("test failed") && !text.contains("Gives the nodes' user"),
                  text.constData());
     }
 
@@ -274,7 +274,7 @@ private slots:
         QVERIFY(run.out.contains("exists   regdb\n"));
         QVERIFY(!run.out.contains("  das_metrics\n"));
         QVERIFY(run.out.contains("CREATE USER das_metrics "));
-        QVERIFY2(run.err.contains("sqlplus system@//192.0.2.7:1521/ORCL @create-databases-ora"),
+        QVERIFY2(run.err.contains("sqlplus -L system@//192.0.2.7:1521/ORCL @create-databases-ora"),
                  run.err.constData());
     }
 

@@ -411,7 +411,7 @@ private slots:
         review.session.update({}, [](ClusterPlan &plan) {
             plan.nodes.removeIf([](const NodePlan &node) { return node.id == "indexer2"_L1; });
         });
-        verifySteps(u"Passes its shards"_s);
+        verifySteps(u"Stops the server for good"_s);
 
         review.session.connectionTests().setTaskFactory([](const ProbeInput &) {
             return QList{test::fakeConnectionTest(
