@@ -16,7 +16,8 @@ ruff_folder=${XDG_CACHE_HOME:-$HOME/.cache}/das-setup/ruff-$ruff
 [ -x "$ruff_folder/bin/ruff" ] || micromamba create --yes --quiet --prefix "$ruff_folder" --override-channels --channel conda-forge "ruff=$ruff"
 list_new_files '*.py' | xargs -r "$ruff_folder/bin/ruff" check --no-cache --line-length 140 --select ANN,B,E,F,I,UP,W
 # The files of resources/node are parts of one script. tst_scripttext and tst_hostscripttext run ShellCheck on the joined parts.
-list_new_files '*.sh' ':!resources/node' | xargs -r shellcheck -x
+# copy-databases.sh is a template. tst_databasecopy runs ShellCheck on the rendered script.
+list_new_files '*.sh' ':!resources/node' ':!resources/documents/copy-databases.sh' | xargs -r shellcheck -x
 
 # The sources include generated headers, so they must be built first.
 configure_release ''

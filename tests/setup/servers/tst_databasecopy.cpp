@@ -53,6 +53,24 @@ class TestDatabaseCopy : public QObject {
     Q_OBJECT
 
 private slots:
+    void script_for_both_kinds_of_servers_passes_shellcheck()
+    {
+        DAS_NEEDS_PROGRAM("shellcheck");
+        QList<DatabaseMove> moves;
+        for (const QString &scheme : {u"jdbc:mysql:"_s, u"jdbc:postgresql:"_s}) {
+            const DatabasePlace place{.type = databaseTypeOfUrl(scheme),
+                                      .host = u"db"_s,
+                                      .port = 1,
+                                      .name = u"it's; a"_s,
+                                      .user = u"a b"_s};
+            moves.append({.from = place, .to = place, .hasScript = true});
+        }
+        const QTemporaryDir folder;
+        const QString script = folder.filePath(kCopyScriptFileName);
+        QVERIFY_OK(writeFile(script, databaseCopyScript(moves), kPublicFileMode));
+        QCOMPARE(QProcess::execute(u"shellcheck"_s, {script}), 0);
+    }
+
     void mariadb_keeps_bytes_and_counters()
     {
         DAS_NEEDS_PROGRAM("mariadbd");
