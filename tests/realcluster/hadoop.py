@@ -104,8 +104,9 @@ class FoundHadoop(SevenNodes):
         outputs = [first.follow('START')]
         with concurrent.futures.ThreadPoolExecutor(len(administrators)) as pool:
             outputs += pool.map(lambda administrator: administrator.follow('START'), administrators.values())
-        objections = [output for output in outputs if 'warning ' in output or '--accept' in output]
-        expect('no host check has an objection', not objections, objections)
+        results = [line for output in outputs for line in output.splitlines() if line.endswith('[service]')]
+        expect('each host reaches all services', results and all(line.startswith('ok ') for line in results), results)
+        expect('no start has needed a confirmation', not any('--accept' in output for output in outputs), outputs)
         expect('all seven servers run', list(self.servers()) == list(self.hosts), self.servers())
         self.wait_until_events_are_stored('receiver1')
 

@@ -136,15 +136,10 @@ QByteArray changedPortsCsv(const ProductProfile &profile, const ClusterPlan &bef
     const QByteArrayList newLines =
         portsCsv(profile, withConnectionsAddedFromJdbcUrls(after)).split('\n');
     QByteArray rows;
-    const auto addMissing = [&rows](const QByteArrayList &lines, const QByteArrayList &others,
-                                    const char *action) {
-        for (const QByteArray &line : lines) {
-            if (!others.contains(line))
-                rows += line + ",\"" + action + "\"\n";
-        }
-    };
-    addMissing(newLines, oldLines, "add");
-    addMissing(oldLines, newLines, "remove");
+    for (const QByteArray &line : newLines + oldLines) {
+        if (newLines.contains(line) != oldLines.contains(line))
+            rows += line + (newLines.contains(line) ? ",\"add\"\n" : ",\"remove\"\n");
+    }
     return rows.isEmpty() ? rows : newLines.first() + ",\"change\"\n" + rows;
 }
 

@@ -193,6 +193,31 @@ HandoverStep stepThatPausesPublishers(const Pause &pause)
                  : Text::tr("The copy can take longer than those queues last."))};
 }
 
+/// Returns the step that brings the change to the installed nodes, if they need one.
+QList<HandoverStep> stepsForChangedFiles(const ClusterPlan &plan, const RemainingWork &work)
+{
+    const ClusterChange &change = work.change;
+    QList<HandoverStep> steps;
+    if (work.delivery == Delivery::Bundle && !work.isNewCluster())
+        steps.append(routineStep(
+            Text::tr("Install each zip on its node"),
+            change.changedNodes.isEmpty()
+                ? Text::tr("UPDATE.txt in each zip has the commands. This change needs no restart.")
+                : Text::tr(
+                      "The servers keep running. UPDATE.txt in each zip has the commands for this "
+                      "step and for the restart."),
+            change.installedNodes));
+    if (work.delivery == Delivery::Folder && !change.changedNodes.isEmpty()) {
+        QString task = Text::tr("UPDATE.txt has the commands for the restart.");
+        if (!homesElsewhere(plan, change.changedNodes, work.delivery).isEmpty())
+            task += u' ' +
+                    Text::tr("A server that runs in a copy of its folder needs a bundle instead.");
+        steps.append(routineStep(Text::tr("Read the instructions in each changed folder"), task,
+                                 change.changedNodes));
+    }
+    return steps;
+}
+
 /// Returns the steps that the installed nodes need before any of them stops.
 QList<HandoverStep> stepsBeforeRestart(const ClusterPlan &plan, const RemainingWork &work)
 {
@@ -219,23 +244,7 @@ QList<HandoverStep> stepsBeforeRestart(const ClusterPlan &plan, const RemainingW
              .task = Text::tr("Run bin/analytics-backup.sh with the previous files of one node, as "
                               "\"From one server to a cluster\" in the guide shows.")});
     }
-    if (work.delivery == Delivery::Bundle && !work.isNewCluster())
-        steps.append(routineStep(
-            Text::tr("Install each zip on its node"),
-            change.changedNodes.isEmpty()
-                ? Text::tr("UPDATE.txt in each zip has the commands. This change needs no restart.")
-                : Text::tr(
-                      "The servers keep running. UPDATE.txt in each zip has the commands for this "
-                      "step and for the restart."),
-            change.installedNodes));
-    if (work.delivery == Delivery::Folder && !change.changedNodes.isEmpty()) {
-        QString task = Text::tr("UPDATE.txt has the commands for the restart.");
-        if (!homesElsewhere(plan, change.changedNodes, work.delivery).isEmpty())
-            task += u' ' +
-                    Text::tr("A server that runs in a copy of its folder needs a bundle instead.");
-        steps.append(routineStep(Text::tr("Read the instructions in each changed folder"), task,
-                                 change.changedNodes));
-    }
+    steps += stepsForChangedFiles(plan, work);
     if (pausesPublishers && !work.pause.convertsRecords)
         steps.append(stepThatPausesPublishers(work.pause));
     if (hasReceivers && work.needsFullStop)
@@ -397,6 +406,19 @@ void limitToNewNodes(RemainingWork &work)
     work.needsSubversion &= work.isNewCluster();
 }
 
+/// Only a dashboard can restart alone, and only if nobody needs the whole cluster to be down.
+bool stopsAllNodes(const ClusterPlan &plan, const RemainingWork &work)
+{
+    const ClusterChange &change = work.change;
+    const bool hasTasks = !work.pause.tasks().isEmpty();
+    return std::ranges::any_of(plan.nodes, [&](const NodePlan &node) {
+        const NodePlan *before = change.earlierPlan ? change.earlierPlan->node(node.id) : nullptr;
+        const bool staysDashboard =
+            isOnlyDashboard(node) && (before == nullptr || isOnlyDashboard(*before));
+        return change.changedNodes.contains(node.id) && (hasTasks || !staysDashboard);
+    });
+}
+
 RemainingWork workForChange(const ProductProfile &profile, const ClusterPlan &plan,
                             const QList<ClusterChange> &changes, const Readiness &readiness)
 {
@@ -417,12 +439,7 @@ RemainingWork workForChange(const ProductProfile &profile, const ClusterPlan &pl
     // A removed node stays a member of the cluster until the others have restarted.
     if (!change.needsRestart && change.removedNodes().isEmpty())
         work.change.changedNodes.clear();
-    work.needsFullStop = std::ranges::any_of(plan.nodes, [&](const NodePlan &node) {
-        const NodePlan *before = change.earlierPlan ? change.earlierPlan->node(node.id) : nullptr;
-        return work.change.changedNodes.contains(node.id) &&
-               !(isOnlyDashboard(node) && (before == nullptr || isOnlyDashboard(*before)));
-    });
-    work.needsFullStop |= !work.change.changedNodes.isEmpty() && !work.pause.tasks().isEmpty();
+    work.needsFullStop = stopsAllNodes(plan, work);
     work.areDatabasesDone = readiness.isReady(Databases) &&
                             std::ranges::none_of(readiness.openRows(), [](const ReadinessRow &row) {
                                 return row.isAbout(Databases);

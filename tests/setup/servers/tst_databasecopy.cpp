@@ -1,10 +1,11 @@
+#include "base/pack/packsource.h"
 #include "base/plan/databases.h"
 #include "base/plan/sampleplan.h"
 #include "base/support/fileio.h"
 #include "setup/output/databasemoves.h"
 #include "support/mariadbserver.h"
 #include "support/postgresprocess.h"
-#include "support/resultmacros.h"
+#include "support/shelltext.h"
 #include "support/testmain.h"
 
 #include <QProcess>
@@ -65,10 +66,7 @@ private slots:
                                       .user = u"a b"_s};
             moves.append({.from = place, .to = place, .hasScript = true});
         }
-        const QTemporaryDir folder;
-        const QString script = folder.filePath(kCopyScriptFileName);
-        QVERIFY_OK(writeFile(script, databaseCopyScript(moves), kPublicFileMode));
-        QCOMPARE(QProcess::execute(u"shellcheck"_s, {script}), 0);
+        QCOMPARE(test::shellCheckFindings(databaseCopyScript(moves)), "");
     }
 
     void mariadb_keeps_bytes_and_counters()
