@@ -9297,10 +9297,6 @@
         <translation>%1: تحل %2 محل %3، ومحتواها غير معروف.</translation>
     </message>
     <message>
-        <source>The old databases stay untouched, and DAS Setup copies no data.</source>
-        <translation>تبقى قواعد البيانات القديمة كما هي، ولا ينسخ DAS Setup أي بيانات.</translation>
-    </message>
-    <message>
         <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
         <translation>يحصل خادم سبق تشغيله على قواعد بيانات أخرى، ولن يعرض محتوى القديمة. لنسخ أحداثه ومستخدميه ولوحاته، اتبع صفحة &quot;From one server to a cluster&quot; في الدليل.</translation>
     </message>
@@ -14246,17 +14242,6 @@
         <source>Resume sending.</source>
         <translation>استأنفوا الإرسال.</translation>
     </message>
-    <message numerus="yes">
-        <source>Copies %n databases with the script.</source>
-        <translation>
-            <numerusform>ينسخ %n قاعدة بيانات بالسكربت.</numerusform>
-            <numerusform>ينسخ قاعدة بيانات واحدة بالسكربت.</numerusform>
-            <numerusform>ينسخ قاعدتي بيانات بالسكربت.</numerusform>
-            <numerusform>ينسخ %n قواعد بيانات بالسكربت.</numerusform>
-            <numerusform>ينسخ %n قاعدة بيانات بالسكربت.</numerusform>
-            <numerusform>ينسخ %n قاعدة بيانات بالسكربت.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Copies all tables of %1 to %2.</source>
         <translation>ينسخ كل جداول %1 إلى %2.</translation>
@@ -14268,10 +14253,6 @@
     <message>
         <source>Gives the nodes&apos; user the new password.</source>
         <translation>يمنح مستخدم العقد كلمة المرور الجديدة.</translation>
-    </message>
-    <message>
-        <source>Gives the nodes&apos; user the new password, and no earlier. A running node would accept events and lose them.</source>
-        <translation>يمنح مستخدم العقد كلمة المرور الجديدة، وليس قبل ذلك. العقدة العاملة ستقبل الأحداث ثم تفقدها.</translation>
     </message>
     <message>
         <source>Copies all tables of the cluster to the new HBase. Most begin with ANX or IDX.</source>
@@ -14320,6 +14301,18 @@
     <message>
         <source>Running nodes lose events once their password changes on the server, so give them a new database user instead</source>
         <translation>تفقد العقد العاملة الأحداث فور تغيّر كلمة مرورها على الخادم، لذا امنحها مستخدم قاعدة بيانات جديدًا بدلًا من ذلك</translation>
+    </message>
+    <message>
+        <source>Copies the moved databases with %1, while all nodes are stopped.</source>
+        <translation>ينسخ قواعد البيانات المنقولة باستخدام %1، بينما كل العقد متوقفة.</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the new password, while all nodes are stopped. A running node would accept events and lose them.</source>
+        <translation>يمنح مستخدم العقد كلمة المرور الجديدة، بينما كل العقد متوقفة. العقدة العاملة ستقبل الأحداث ثم تفقدها.</translation>
+    </message>
+    <message>
+        <source>The old databases stay untouched. Their data is missing until somebody copies it.</source>
+        <translation>تبقى قواعد البيانات القديمة كما هي. تظل بياناتها ناقصة إلى أن ينسخها أحد.</translation>
     </message>
 </context>
 <context>

@@ -9173,10 +9173,6 @@
         <translation>%1: %2 ersetzt %3, deren Inhalt unbekannt ist.</translation>
     </message>
     <message>
-        <source>The old databases stay untouched, and DAS Setup copies no data.</source>
-        <translation>Die alten Datenbanken bleiben unberührt, und DAS Setup kopiert keine Daten.</translation>
-    </message>
-    <message>
         <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
         <translation>Ein bereits genutzter Server erhält andere Datenbanken und zeigt den Inhalt der alten nicht mehr. Um Ereignisse, Benutzer und Dashboards zu kopieren, folgen Sie der Seite „From one server to a cluster“ der Anleitung.</translation>
     </message>
@@ -14038,13 +14034,6 @@
         <source>Resume sending.</source>
         <translation>Senden Sie wieder.</translation>
     </message>
-    <message numerus="yes">
-        <source>Copies %n databases with the script.</source>
-        <translation>
-            <numerusform>Kopiert %n Datenbank mit dem Skript.</numerusform>
-            <numerusform>Kopiert %n Datenbanken mit dem Skript.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Copies all tables of %1 to %2.</source>
         <translation>Kopiert alle Tabellen von %1 nach %2.</translation>
@@ -14056,10 +14045,6 @@
     <message>
         <source>Gives the nodes&apos; user the new password.</source>
         <translation>Gibt dem Benutzer der Knoten das neue Passwort.</translation>
-    </message>
-    <message>
-        <source>Gives the nodes&apos; user the new password, and no earlier. A running node would accept events and lose them.</source>
-        <translation>Gibt dem Benutzer der Knoten das neue Passwort, und nicht früher. Ein laufender Knoten würde Ereignisse annehmen und verlieren.</translation>
     </message>
     <message>
         <source>Copies all tables of the cluster to the new HBase. Most begin with ANX or IDX.</source>
@@ -14108,6 +14093,18 @@
     <message>
         <source>Running nodes lose events once their password changes on the server, so give them a new database user instead</source>
         <translation>Laufende Knoten verlieren Ereignisse, sobald sich ihr Passwort auf dem Server ändert. Geben Sie ihnen daher lieber einen neuen Datenbankbenutzer</translation>
+    </message>
+    <message>
+        <source>Copies the moved databases with %1, while all nodes are stopped.</source>
+        <translation>Kopiert die umgezogenen Datenbanken mit %1, während alle Knoten gestoppt sind.</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the new password, while all nodes are stopped. A running node would accept events and lose them.</source>
+        <translation>Gibt dem Benutzer der Knoten das neue Passwort, während alle Knoten gestoppt sind. Ein laufender Knoten würde Ereignisse annehmen und verlieren.</translation>
+    </message>
+    <message>
+        <source>The old databases stay untouched. Their data is missing until somebody copies it.</source>
+        <translation>Die alten Datenbanken bleiben unverändert. Ihre Daten fehlen, bis jemand sie kopiert.</translation>
     </message>
 </context>
 <context>

@@ -367,13 +367,6 @@
             <numerusform>The quorum has %n servers, and the ZooKeeper path is %1.</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>Copies %n databases with the script.</source>
-        <translation>
-            <numerusform>Copies %n database with the script.</numerusform>
-            <numerusform>Copies %n databases with the script.</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>das::BundlesTarget</name>

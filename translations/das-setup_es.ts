@@ -9173,10 +9173,6 @@
         <translation>%1: %2 reemplaza a %3, cuyo contenido se desconoce.</translation>
     </message>
     <message>
-        <source>The old databases stay untouched, and DAS Setup copies no data.</source>
-        <translation>Las bases de datos anteriores quedan intactas y DAS Setup no copia datos.</translation>
-    </message>
-    <message>
         <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
         <translation>Un servidor ya usado recibe otras bases de datos y deja de mostrar el contenido de las anteriores. Para copiar sus eventos, usuarios y paneles, siga la página «From one server to a cluster» de la guía.</translation>
     </message>
@@ -14038,13 +14034,6 @@
         <source>Resume sending.</source>
         <translation>Reanuden el envío.</translation>
     </message>
-    <message numerus="yes">
-        <source>Copies %n databases with the script.</source>
-        <translation>
-            <numerusform>Copia %n base de datos con el script.</numerusform>
-            <numerusform>Copia %n bases de datos con el script.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Copies all tables of %1 to %2.</source>
         <translation>Copia todas las tablas de %1 a %2.</translation>
@@ -14056,10 +14045,6 @@
     <message>
         <source>Gives the nodes&apos; user the new password.</source>
         <translation>Da la nueva contraseña al usuario de los nodos.</translation>
-    </message>
-    <message>
-        <source>Gives the nodes&apos; user the new password, and no earlier. A running node would accept events and lose them.</source>
-        <translation>Da la nueva contraseña al usuario de los nodos, y no antes. Un nodo en marcha aceptaría eventos y los perdería.</translation>
     </message>
     <message>
         <source>Copies all tables of the cluster to the new HBase. Most begin with ANX or IDX.</source>
@@ -14108,6 +14093,18 @@
     <message>
         <source>Running nodes lose events once their password changes on the server, so give them a new database user instead</source>
         <translation>Los nodos en marcha pierden eventos en cuanto su contraseña cambia en el servidor, así que deles mejor un nuevo usuario de base de datos</translation>
+    </message>
+    <message>
+        <source>Copies the moved databases with %1, while all nodes are stopped.</source>
+        <translation>Copia con %1 las bases de datos trasladadas, mientras todos los nodos están detenidos.</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the new password, while all nodes are stopped. A running node would accept events and lose them.</source>
+        <translation>Da la nueva contraseña al usuario de los nodos, mientras todos los nodos están detenidos. Un nodo en marcha aceptaría eventos y los perdería.</translation>
+    </message>
+    <message>
+        <source>The old databases stay untouched. Their data is missing until somebody copies it.</source>
+        <translation>Las bases de datos antiguas quedan intactas. Sus datos faltan hasta que alguien los copie.</translation>
     </message>
 </context>
 <context>

@@ -9173,10 +9173,6 @@
         <translation>%1: %2 substitui %3, cujo conteúdo é desconhecido.</translation>
     </message>
     <message>
-        <source>The old databases stay untouched, and DAS Setup copies no data.</source>
-        <translation>Os bancos antigos ficam intactos, e o DAS Setup não copia dados.</translation>
-    </message>
-    <message>
         <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
         <translation>Um servidor já usado recebe outros bancos de dados e deixa de mostrar o conteúdo dos antigos. Para copiar seus eventos, usuários e painéis, siga a página “From one server to a cluster” do guia.</translation>
     </message>
@@ -14038,13 +14034,6 @@
         <source>Resume sending.</source>
         <translation>Retomem o envio.</translation>
     </message>
-    <message numerus="yes">
-        <source>Copies %n databases with the script.</source>
-        <translation>
-            <numerusform>Copia %n banco de dados com o script.</numerusform>
-            <numerusform>Copia %n bancos de dados com o script.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Copies all tables of %1 to %2.</source>
         <translation>Copia todas as tabelas de %1 para %2.</translation>
@@ -14056,10 +14045,6 @@
     <message>
         <source>Gives the nodes&apos; user the new password.</source>
         <translation>Dá a nova senha ao usuário dos nós.</translation>
-    </message>
-    <message>
-        <source>Gives the nodes&apos; user the new password, and no earlier. A running node would accept events and lose them.</source>
-        <translation>Dá a nova senha ao usuário dos nós, e não antes. Um nó em execução aceitaria eventos e os perderia.</translation>
     </message>
     <message>
         <source>Copies all tables of the cluster to the new HBase. Most begin with ANX or IDX.</source>
@@ -14108,6 +14093,18 @@
     <message>
         <source>Running nodes lose events once their password changes on the server, so give them a new database user instead</source>
         <translation>Os nós em execução perdem eventos assim que a sua senha muda no servidor, por isso dê a eles um novo usuário de banco de dados</translation>
+    </message>
+    <message>
+        <source>Copies the moved databases with %1, while all nodes are stopped.</source>
+        <translation>Copia com %1 os bancos de dados movidos, enquanto todos os nós estão parados.</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the new password, while all nodes are stopped. A running node would accept events and lose them.</source>
+        <translation>Dá a nova senha ao usuário dos nós, enquanto todos os nós estão parados. Um nó em execução aceitaria eventos e os perderia.</translation>
+    </message>
+    <message>
+        <source>The old databases stay untouched. Their data is missing until somebody copies it.</source>
+        <translation>Os bancos de dados antigos ficam intactos. Os seus dados faltam até que alguém os copie.</translation>
     </message>
 </context>
 <context>

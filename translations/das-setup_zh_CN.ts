@@ -9142,10 +9142,6 @@
         <translation>%1：%2 将取代内容未知的 %3。</translation>
     </message>
     <message>
-        <source>The old databases stay untouched, and DAS Setup copies no data.</source>
-        <translation>旧数据库保持不变，DAS Setup 不复制任何数据。</translation>
-    </message>
-    <message>
         <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
         <translation>已运行过的服务器将改用其他数据库，不再显示旧数据库的内容。要复制其事件、用户和仪表板，请参阅指南中的“From one server to a cluster”页面。</translation>
     </message>
@@ -13986,12 +13982,6 @@
         <source>Resume sending.</source>
         <translation>恢复发送。</translation>
     </message>
-    <message numerus="yes">
-        <source>Copies %n databases with the script.</source>
-        <translation>
-            <numerusform>用脚本复制 %n 个数据库。</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Copies all tables of %1 to %2.</source>
         <translation>将 %1 的所有表复制到 %2。</translation>
@@ -14003,10 +13993,6 @@
     <message>
         <source>Gives the nodes&apos; user the new password.</source>
         <translation>为节点的用户设置新密码。</translation>
-    </message>
-    <message>
-        <source>Gives the nodes&apos; user the new password, and no earlier. A running node would accept events and lose them.</source>
-        <translation>此时才为节点的用户设置新密码，不得提前。运行中的节点会接受事件并将其丢失。</translation>
     </message>
     <message>
         <source>Copies all tables of the cluster to the new HBase. Most begin with ANX or IDX.</source>
@@ -14055,6 +14041,18 @@
     <message>
         <source>Running nodes lose events once their password changes on the server, so give them a new database user instead</source>
         <translation>密码一旦在服务器上更改，运行中的节点就会丢失事件，因此请改为给它们一个新的数据库用户</translation>
+    </message>
+    <message>
+        <source>Copies the moved databases with %1, while all nodes are stopped.</source>
+        <translation>在所有节点停止期间，用 %1 复制迁移的数据库。</translation>
+    </message>
+    <message>
+        <source>Gives the nodes&apos; user the new password, while all nodes are stopped. A running node would accept events and lose them.</source>
+        <translation>在所有节点停止期间，为节点的用户设置新密码。运行中的节点会接受事件并将其丢失。</translation>
+    </message>
+    <message>
+        <source>The old databases stay untouched. Their data is missing until somebody copies it.</source>
+        <translation>旧数据库保持不变。在有人复制之前，其中的数据不会出现在新数据库中。</translation>
     </message>
 </context>
 <context>

@@ -12,6 +12,10 @@ fail() {
     exit 1
 }
 
+for program in {{#mysql}}mysql mysqldump {{/mysql}}{{#postgresql}}psql pg_dump {{/postgresql}}awk; do
+    command -v "$program" >/dev/null || fail "$program is not installed, so nothing was copied."
+done
+
 ask() { # SERVER, USER
     printf 'Password for %s: ' "$1" >&2
     stty -echo 2>/dev/null || :
@@ -70,7 +74,8 @@ count() { # KIND SERVER DATABASE SCHEMA
 check() { # KIND SERVER DATABASE NEW_SERVER NEW_DATABASE [SCHEMA]
     count "$1" "$2" "$3" "${6-}"
     count "$1" "$4" "$5" "${6-}"
-    [ -z "$rows" ] || fail "The new database $5 has rows, so nothing was copied. To copy anyway, drop it, and run databases.sh again."
+    [ -z "$rows" ] || fail "The new database $5 has rows, so nothing was copied. If it is the old one under another address," \
+        "or was copied before, it needs no copy. Otherwise it must be empty."
 }
 
 copy() { # KIND SERVER DATABASE NEW_SERVER NEW_DATABASE [SCHEMA]

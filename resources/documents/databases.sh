@@ -1,5 +1,5 @@
 #!/bin/sh
-# Creates the databases and tables of the cluster. Run it once, before the first start.
+# Creates the databases and tables of the cluster. On MySQL and PostgreSQL, a database that has tables stays as it is.
 # Usage: sh databases.sh HOME
 # HOME is an installation folder or an unpacked product pack. Its SQL scripts create the tables.
 # The script signs in as the nodes' database user. If that user does not exist yet, first enter its
@@ -15,6 +15,16 @@ ask() { # SERVER, USER
     IFS= read -r password
     stty echo 2>/dev/null || :
     echo >&2
+}
+
+print_count_query() { # SCHEMA
+    echo "SELECT CONCAT('tables=', COUNT(*)) AS found FROM information_schema.tables WHERE table_schema = $1;"
+}
+
+is_empty() { # DATABASE RESULT_OF_THE_QUERY
+    case $2 in *tables=0*) return 0 ;; esac
+    printf '%s has tables, and stays as it is.\n' "$1"
+    return 1
 }
 {{#servers}}
 

@@ -29,7 +29,7 @@ originals=das-setup/originals
 open_restart=das-setup/open-restart
 backups=das-setup-backup
 is_brief=
-undo_text=$backups/UNDO.txt # The UPDATE.txt of a bundle that was undone under a running server.
+undo_text=$backups/UNDO.txt # The UPDATE.txt of the bundle that was undone.
 work=das-setup-work
 newline='
 '
@@ -260,7 +260,7 @@ restore_newest_backup() {
     get "$backup/$record" bundle
     apply_changes - "$newest" "$value"
     # Only that text knows the ports of the running server, and the tasks of the undo. After several undos, the first counts.
-    if [ -n "$server" ] && [ -n "$undone_text" ] && [ -f "$record" ] && { [ ! -f "$undo_text" ] || [ -z "$had_open_restart" ]; }; then
+    if [ -n "$undone_text" ] && [ -f "$record" ] && { [ ! -f "$undo_text" ] || [ -z "$had_open_restart" ]; }; then
         say "$undone_text" >"$undo_text"
     fi
 }

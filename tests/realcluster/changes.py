@@ -71,6 +71,8 @@ class ChangesFromZips(EventPair):
         run('ip', '-n', host.name, 'address', 'add', f'{address}/24', 'dev', 'eth0')
         self.plan['nodes'][1]['ip'] = address
         steps = self.hand_over('UPDATE.txt')
+        for each in self.hosts.values():  # The host check of the installation names this task for root.
+            each.run(f'lines=$(sed "s/^{old_address}\\b/{address}/" /etc/hosts) && echo "$lines" >/etc/hosts')
 
         def renumber() -> None:
             run('ip', 'netns', 'exec', host.name, 'sysctl', 'net.ipv4.conf.eth0.promote_secondaries=1')

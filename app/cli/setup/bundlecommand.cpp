@@ -11,6 +11,7 @@
 #include "cli/setup/secretsource.h"
 #include "cli/setup/sharedsteps.h"
 #include "setup/output/bundle.h"
+#include "setup/output/stagedfolder.h"
 #include "setup/run/bundlerun.h"
 
 #include <QDir>
@@ -112,7 +113,10 @@ Result<BundleResult> createBundlesOnTerminal(const DeploymentInput &input,
 void previewBundles(const DeploymentInput &input, const PackInspectionResults &packs,
                     CommandContext &context)
 {
-    const Result<BundleReview> review = reviewBundles(input, context.text(u"--out"_s));
+    const QString folder = context.text(u"--out"_s);
+    const Result<BundleReview> review = refuseFolderOfOtherPlan(folder, input).and_then([&] {
+        return reviewBundles(input, folder);
+    });
     if (!review)
         return context.reportError(review.error());
     QStringList printedLines;

@@ -68,7 +68,7 @@ QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterP
 QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan);
 
 inline const QString kChangedPortsFileName = u"ports-changed.csv"_s;
-/// Returns the lines that ports.csv gains and loses, with a last column that says "add" or
+/// Returns the connections that ports.csv gains and loses, with a last column that says "add" or
 /// "remove". The result is empty if there are none.
 QByteArray changedPortsCsv(const ProductProfile &profile, const ClusterPlan &before,
                            const ClusterPlan &after);

@@ -51,18 +51,35 @@ FirewallEndpoint firewallEndpointForNodes(const ClusterPlan &plan, const QList<N
     return {ids.join(u' '), addresses};
 }
 
-QByteArray firewallRuleCsvLine(const FirewallEndpoint &from, const FirewallEndpoint &to,
-                               const QString &port, const QString &purpose)
+struct FirewallRule {
+    FirewallEndpoint from;
+    FirewallEndpoint to;
+    QString port;
+    QString purpose;
+
+    QStringList cells() const
+    {
+        return {
+            from.name, to.name, port, purpose, from.addresses.join(u' '), to.addresses.join(u' ')};
+    }
+    /// Returns the addresses of `from`, or else its name, such as "clients".
+    QStringList sources() const
+    {
+        return from.addresses.isEmpty() ? QStringList(from.name) : from.addresses;
+    }
+};
+
+QStringList firewallHeadings()
 {
-    return csvLine(
-        {from.name, to.name, port, purpose, from.addresses.join(u' '), to.addresses.join(u' ')});
+    return {u"from"_s, u"to"_s, u"port"_s, u"why"_s, u"from addresses"_s, u"to addresses"_s};
 }
 
-/// Returns the firewall rules, as lines of ports.csv, for the ports on which the nodes listen. For
+/// Returns the firewall rules for the ports on which the nodes listen. For
 /// a port that is used only within the cluster, the allowed sources are the nodes that listen on it
 /// too. For example, only analyzers connect to Spark's ports (facts: ports, port list). The ports
 /// that must stay closed have "KEEP CLOSED" as their source.
-QByteArray firewallRulesForNodePorts(const ProductProfile &profile, const ClusterPlan &plan)
+QList<FirewallRule> firewallRulesForNodePorts(const ProductProfile &profile,
+                                              const ClusterPlan &plan)
 {
     QList<EffectivePort> ports;
     QList<QList<NodePlan>> nodesByPort;
@@ -81,7 +98,7 @@ QByteArray firewallRulesForNodePorts(const ProductProfile &profile, const Cluste
                 nodes.append(node);
         }
     }
-    QByteArray lines;
+    QList<FirewallRule> rules;
     for (qsizetype i = 0; i < ports.size(); ++i) {
         const EffectivePort &port = ports[i];
         FirewallEndpoint from{port.peerKind == "people"_L1 ? u"users"_s : port.peerKind, {}};
@@ -93,10 +110,64 @@ QByteArray firewallRulesForNodePorts(const ProductProfile &profile, const Cluste
             purpose += u": no other host needs it, and it has no sign-in or no encryption"_s;
         }
         if (from.addresses.size() != 1) // Traffic within one host passes no firewall.
-            lines += firewallRuleCsvLine(from, firewallEndpointForNodes(plan, nodesByPort[i]),
-                                         QString::number(port.number), purpose);
+            rules.append({.from = from,
+                          .to = firewallEndpointForNodes(plan, nodesByPort[i]),
+                          .port = QString::number(port.number),
+                          .purpose = purpose});
     }
-    return lines;
+    return rules;
+}
+
+QList<FirewallRule> firewallRules(const ProductProfile &profile, const ClusterPlan &plan)
+{
+    QList<FirewallRule> rules = firewallRulesForNodePorts(profile, plan);
+    const FirewallEndpoint allNodesEndpoint = firewallEndpointForNodes(plan, plan.nodes);
+    for (const NetworkEndpoint &service : externalServiceEndpoints(profile, plan)) {
+        const QString address = listedAddressOrName(plan, service.host);
+        if (allNodesEndpoint.addresses == QStringList(address))
+            continue;
+        const bool isKnown = !service.host.isEmpty() && !service.port.isEmpty();
+        rules.append({.from = allNodesEndpoint,
+                      .to = {.name = service.host, .addresses = {address}},
+                      .port = service.port,
+                      .purpose = isKnown
+                                     ? service.purpose
+                                     : service.purpose + u": NOT KNOWN, ask its administrator"_s});
+    }
+    return rules;
+}
+
+/// Returns the part of `whole` that has only `addresses`.
+FirewallEndpoint partOfEndpoint(const FirewallEndpoint &whole, const QStringList &addresses)
+{
+    if (whole.addresses.isEmpty() || addresses == whole.addresses)
+        return whole;
+    return {.name = addresses.join(u' '), .addresses = addresses};
+}
+
+/// Returns the parts of `rule` that allow a connection which none of `others` allows. So a host
+/// that keeps its port is neither added nor removed.
+QList<FirewallRule> partsNotCovered(const FirewallRule &rule, const QList<FirewallRule> &others)
+{
+    QMap<QStringList, QStringList> targetsBySources;
+    for (const QString &target : rule.to.addresses) {
+        QStringList sources = rule.sources();
+        for (const FirewallRule &other : others) {
+            if (other.port == rule.port && other.to.addresses.contains(target))
+                sources.removeIf([covered = other.sources()](const QString &source) {
+                    return covered.contains(source);
+                });
+        }
+        if (!sources.isEmpty())
+            targetsBySources[sources].append(target);
+    }
+    QList<FirewallRule> parts;
+    for (const auto &[sources, targets] : targetsBySources.asKeyValueRange())
+        parts.append({.from = partOfEndpoint(rule.from, sources),
+                      .to = partOfEndpoint(rule.to, targets),
+                      .port = rule.port,
+                      .purpose = rule.purpose});
+    return parts;
 }
 
 /// Returns the cluster diagram for the exported file topology.svg. Its title does not depend on the
@@ -112,35 +183,29 @@ QByteArray topologyDrawingSvg(const ProductProfile &profile, const ClusterPlan &
 
 QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan)
 {
-    QByteArray csv =
-        csvLine({u"from"_s, u"to"_s, u"port"_s, u"why"_s, u"from addresses"_s, u"to addresses"_s}) +
-        firewallRulesForNodePorts(profile, plan);
-    const FirewallEndpoint allNodesEndpoint = firewallEndpointForNodes(plan, plan.nodes);
-    for (const NetworkEndpoint &service : externalServiceEndpoints(profile, plan)) {
-        const QString address = listedAddressOrName(plan, service.host);
-        if (allNodesEndpoint.addresses == QStringList(address))
-            continue;
-        const bool isKnown = !service.host.isEmpty() && !service.port.isEmpty();
-        csv += firewallRuleCsvLine(
-            allNodesEndpoint, {service.host, {address}}, service.port,
-            isKnown ? service.purpose : service.purpose + u": NOT KNOWN, ask its administrator"_s);
-    }
+    QByteArray csv = csvLine(firewallHeadings());
+    for (const FirewallRule &rule : firewallRules(profile, plan))
+        csv += csvLine(rule.cells());
     return csv;
 }
 
 QByteArray changedPortsCsv(const ProductProfile &profile, const ClusterPlan &before,
                            const ClusterPlan &after)
 {
-    const QByteArrayList oldLines =
-        portsCsv(profile, withConnectionsAddedFromJdbcUrls(before)).split('\n');
-    const QByteArrayList newLines =
-        portsCsv(profile, withConnectionsAddedFromJdbcUrls(after)).split('\n');
+    const QList<FirewallRule> oldRules =
+        firewallRules(profile, withConnectionsAddedFromJdbcUrls(before));
+    const QList<FirewallRule> newRules =
+        firewallRules(profile, withConnectionsAddedFromJdbcUrls(after));
     QByteArray rows;
-    for (const QByteArray &line : newLines + oldLines) {
-        if (newLines.contains(line) != oldLines.contains(line))
-            rows += line + (newLines.contains(line) ? ",\"add\"\n" : ",\"remove\"\n");
+    for (const FirewallRule &rule : newRules) {
+        for (const FirewallRule &part : partsNotCovered(rule, oldRules))
+            rows += csvLine(part.cells() << u"add"_s);
     }
-    return rows.isEmpty() ? rows : newLines.first() + ",\"change\"\n" + rows;
+    for (const FirewallRule &rule : oldRules) {
+        for (const FirewallRule &part : partsNotCovered(rule, newRules))
+            rows += csvLine(part.cells() << u"remove"_s);
+    }
+    return rows.isEmpty() ? rows : csvLine(firewallHeadings() << u"change"_s) + rows;
 }
 
 QByteArray clientsDocument(const ProductProfile &profile, const ClusterPlan &plan)

@@ -105,8 +105,10 @@ PauseTask taskOfDatabaseCopies(const QList<DatabaseMove> &moves)
 {
     PauseTask copies{.title = Text::tr("Database administrator"), .task = {}};
     QStringList sentences;
-    if (const auto count = std::ranges::count(moves, true, &DatabaseMove::hasScript); count > 0) {
-        sentences.append(Text::tr("Copies %n databases with the script.", nullptr, int(count)));
+    if (std::ranges::any_of(moves, &DatabaseMove::hasScript)) {
+        sentences.append(
+            Text::tr("Copies the moved databases with %1, while all nodes are stopped.")
+                .arg(kCopyScriptFileName));
         copies.clusterFiles.append(kCopyScriptFileName);
     }
     for (const DatabaseMove &move : moves) {
@@ -137,12 +139,13 @@ QList<PauseTask> Pause::tasks() const
     QList<PauseTask> tasks;
     for (const QString &name : passwordNames) {
         if (!passwordNamesOnServers.contains(name))
-            tasks.append({.title = administratorOfPassword(name),
-                          .task = name == kSvnPasswordName
-                                      ? Text::tr("Gives the nodes' user the new password.")
-                                      : Text::tr("Gives the nodes' user the new password, and no "
-                                                 "earlier. A running node "
-                                                 "would accept events and lose them.")});
+            tasks.append(
+                {.title = administratorOfPassword(name),
+                 .task =
+                     name == kSvnPasswordName
+                         ? Text::tr("Gives the nodes' user the new password.")
+                         : Text::tr("Gives the nodes' user the new password, while all nodes are "
+                                    "stopped. A running node would accept events and lose them.")});
     }
     if (!databaseMoves.isEmpty())
         tasks.append(taskOfDatabaseCopies(databaseMoves));

@@ -180,10 +180,20 @@ void removeAbandonedStagingFolders(const QString &target)
 
 } // namespace
 
-bool belongsToOtherPlan(const QString &folder, const DeploymentInput &input)
+Result<> refuseFolderOfOtherPlan(const QString &folder, const DeploymentInput &input)
 {
     const QJsonObject recorded = readExportedPlanIdentity(folder);
-    return !recorded.isEmpty() && !isSamePlan(planIdentity(input), recorded);
+    if (recorded.isEmpty() || isSamePlan(planIdentity(input), recorded))
+        return {};
+    const QString file = recorded[u"file"_s].toString();
+    return fail(Text::tr("contains the files of another plan, %1; choose another folder")
+                    .arg(file.isEmpty() ? recorded[u"domain"_s].toString() : file),
+                folder);
+}
+
+bool belongsToOtherPlan(const QString &folder, const DeploymentInput &input)
+{
+    return !refuseFolderOfOtherPlan(folder, input).has_value();
 }
 
 bool containsForeignFiles(const QString &folder, const QStringList &names)
@@ -228,13 +238,8 @@ StagedFolder::StagedFolder(const QString &target, const DeploymentInput &input)
     const QJsonObject owner = planIdentity(input);
     m_fileListLinesWithoutHash =
         kPlanIdentityLinePrefix + QJsonDocument(owner).toJson(QJsonDocument::Compact) + '\n';
-    const QJsonObject previousPlanIdentity = readExportedPlanIdentity(m_targetFolder);
-    if (!m_state || previousPlanIdentity.isEmpty() || isSamePlan(owner, previousPlanIdentity))
-        return;
-    const QString file = previousPlanIdentity[u"file"_s].toString();
-    m_state = fail(Text::tr("contains the files of another plan, %1; choose another folder")
-                       .arg(file.isEmpty() ? previousPlanIdentity[u"domain"_s].toString() : file),
-                   m_targetFolder);
+    if (m_state)
+        m_state = refuseFolderOfOtherPlan(m_targetFolder, input);
 }
 
 QString StagedFolder::stage(const QString &name)

@@ -17,6 +17,8 @@
 
 namespace das {
 
+/// Fails if another plan than that of `input` was last exported to `folder`.
+Result<> refuseFolderOfOtherPlan(const QString &folder, const DeploymentInput &input);
 /// Returns true if another plan than that of `input` was last exported to `folder`.
 bool belongsToOtherPlan(const QString &folder, const DeploymentInput &input);
 

@@ -4,6 +4,7 @@
 #include "base/support/languages.h"
 #include "base/support/log.h"
 #include "base/support/oneline.h"
+#include "base/support/shellquote.h"
 
 #include <QRegularExpression>
 #include <QVersionNumber>
@@ -129,6 +130,21 @@ QString tableScriptCommand(const ProductProfile &profile, const DatabaseConnecti
                ? u"sed 's/VARCHAR *(20)/VARCHAR(31)/' %1 | "_s.arg(script) +
                      type.clientCommand(connection, database, u"-"_s, disablesStrictMode)
                : type.clientCommand(connection, database, script, disablesStrictMode);
+}
+
+/// Returns `commands` in a condition of databases.sh, so that they skip a database with tables.
+/// WSO2's script for PostgreSQL would drop them (facts: databases, tables).
+QString onlyIfEmpty(const QString &commands, const DatabaseConnection &connection,
+                    const QString &database)
+{
+    const DatabaseType &type = *connection.type;
+    if (commands.isEmpty() || !(isMySql(type) || type.name == "postgresql"_L1))
+        return commands;
+    const QString client =
+        type.clientCommand(connection, database, u"/dev/stdin"_s, false).trimmed();
+    return u"found=$(print_count_query '%1' | %2)\nif is_empty %3 \"$found\"; then\n%4fi\n"_s.arg(
+        isMySql(type) ? u"DATABASE()"_s : u"current_schema()"_s, client, shellQuoted(database),
+        commands);
 }
 
 } // namespace
@@ -284,10 +300,11 @@ QString createTablesCommands(const ProductProfile &profile, const ClusterPlan &p
     for (const DatabaseConnection &connection : plan.connections) {
         for (const PlannedDatabase &database :
              plannedDatabases(planForSingleDatabaseServer(plan, connection))) {
+            const DatabaseConnection inSchema = connectionWithSchema(connection, database.schema);
+            QString scripts;
             for (const TableCreationMethod tables : database.tableKinds)
-                commands +=
-                    tableScriptCommand(profile, connectionWithSchema(connection, database.schema),
-                                       database.name, tables, isStrict);
+                scripts += tableScriptCommand(profile, inSchema, database.name, tables, isStrict);
+            commands += onlyIfEmpty(scripts, inSchema, database.name);
         }
     }
     return commands;

@@ -68,7 +68,7 @@ inline const QString kDatabaseScriptFileName = u"databases.sh"_s;
 /// Returns the shell command that runs `sqlFile`, a file with the result of createDatabasesSql().
 QString createDatabasesCommand(const ClusterPlan &plan, const QString &sqlFile);
 
-/// Returns the shell commands that create all tables, one on each line. They must be run in the
+/// Returns the commands of databases.sh that create all tables. They must be run in the
 /// analytics server's folder, on any one node. Set `isStrict` for a MySQL server in strict mode
 /// (see StrictModeWorkaround).
 QString createTablesCommands(const ProductProfile &profile, const ClusterPlan &plan, bool isStrict);

@@ -39,8 +39,8 @@ QStringList describeReplacedDatabases(const Installations &state, const Comparis
     }
     sentences.removeDuplicates();
     if (!sentences.isEmpty())
-        sentences.append(
-            Text::tr("The old databases stay untouched, and DAS Setup copies no data."));
+        sentences.append(Text::tr(
+            "The old databases stay untouched. Their data is missing until somebody copies it."));
     return sentences;
 }
 

@@ -322,6 +322,17 @@ private slots:
         QVERIFY(!QFile::exists(path(u"out/cluster/ports-changed.csv"_s)));
     }
 
+    void firewall_keeps_the_ports_of_an_unchanged_node()
+    {
+        m_plan.nodes[1].portOffset = 1;
+        bundle({"1. Firewall"}, {});
+        const QByteArray rules = readFile(path(u"out/cluster/ports-changed.csv"_s)).value();
+        const QString target = u"\"%1\",\""_s;
+        QVERIFY2(rules.contains(target.arg(m_plan.nodes[1].ip).toUtf8() + "remove") &&
+                     !rules.contains(target.arg(m_plan.nodes[0].ip).toUtf8()),
+                 rules.constData());
+    }
+
     void moved_data_is_copied_data()
     {
         using Change = std::function<void(ClusterPlan &)>;
@@ -330,9 +341,9 @@ private slots:
         const auto addRow = [](const char *name, const QByteArray &step, const Change &change) {
             QTest::newRow(name) << change << step;
         };
-        addRow("server", "databases with the script",
+        addRow("server", "with copy-databases.sh",
                [](ClusterPlan &plan) { plan.connection().host = u"192.0.2.54"_s; });
-        addRow("name", "1 database with the script",
+        addRow("name", "with copy-databases.sh",
                [](ClusterPlan &plan) { plan.databases.users.name = u"other"_s; });
         addRow("merged", "Copies all tables of 192.0.2.53:3306/", [](ClusterPlan &plan) {
             plan.databases.users.name = plan.databases.registry.name = u"both"_s;
@@ -357,7 +368,8 @@ private slots:
             bundle({"Stop all nodes"}, {"Copies", "Stop sending"});
         else
             bundle({step, "Stop sending", "Resume sending"}, {});
-        QCOMPARE(QFile::exists(path(u"out/cluster/copy-databases.sh"_s)), step.contains("script"));
+        QCOMPARE(QFile::exists(path(u"out/cluster/copy-databases.sh"_s)),
+                 step.contains("copy-databases"));
     }
 
     void dry_run_has_the_steps_and_writes_nothing()
@@ -365,7 +377,7 @@ private slots:
         const QByteArray zip = readFile(path(u"out/node1.zip"_s)).value();
         m_plan.databases.users.name = u"other"_s;
         run({u"bundle"_s, u"--dry-run"_s, u"--out"_s, path(u"out"_s)},
-            {"Stop all nodes", "with the script"}, {"were created"});
+            {"Stop all nodes", "with copy-databases.sh"}, {"were created"});
         QCOMPARE(readFile(path(u"out/node1.zip"_s)).value(), zip);
     }
 

@@ -30,8 +30,8 @@ private slots:
         markAsUsed();
         const test::CliRun refused = deploy();
         QCOMPARE(refused.exitCode, ExitUsage);
-        for (const char *text :
-             {"WSO2CARBON_DB.h2.db", "7 bytes", "copies no data", "--accept data-left-behind"})
+        for (const char *text : {"WSO2CARBON_DB.h2.db", "7 bytes", "until somebody copies it",
+                                 "--accept data-left-behind"})
             QVERIFY2(refused.err.contains(text), refused.err.constData());
         QVERIFY(!configuration(u"datasources/master-datasources.xml"_s).contains("a.example"));
         QCOMPARE(deploy({u"--accept"_s, u"data-left-behind"_s}).exitCode, 0);

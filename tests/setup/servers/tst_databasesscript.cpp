@@ -40,6 +40,13 @@ class TestDatabasesScript : public QObject {
         for (const BundleFile &file : clusterWideFiles(profile, plan, {}))
             createFile(folder.filePath(u"cluster/"_s + file.path), file.bytes);
 
+        // A second run must skip the scripts, which would fail at their existing table.
+        runOnce(folder, password, false);
+        runOnce(folder, password, true);
+    }
+
+    static void runOnce(const QTemporaryDir &folder, const QByteArray &password, bool hasTables)
+    {
         QProcess script;
         script.setProcessChannelMode(QProcess::MergedChannels);
         script.start(u"sh"_s,
@@ -50,6 +57,7 @@ class TestDatabasesScript : public QObject {
         const QByteArray output = script.readAll();
         QVERIFY2(script.exitCode() == 0, output.constData());
         QCOMPARE(output.count("Password for"), 1);
+        QCOMPARE(output.contains("stays as it is"), hasTables);
     }
 
     /// Pipes `sql` into the database client of `plan`, signed in as `user`. Returns what the client

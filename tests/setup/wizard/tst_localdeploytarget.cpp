@@ -117,7 +117,7 @@ private slots:
         QCOMPARE(fixture.firstChangeSinceSnapshot(), QString());
 
         QVERIFY(test::giveConsent(fixture.driver, u"consentCheck"_s));
-        QVERIFY(test::answerReview(fixture.driver, true).contains(u"copies no data"_s));
+        QVERIFY(test::answerReview(fixture.driver, true).contains(u"until somebody copies it"_s));
         fixture.waitForEndOfRun();
         QVERIFY(!fixture.firstChangeSinceSnapshot().isEmpty());
     }
