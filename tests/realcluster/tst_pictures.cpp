@@ -13,6 +13,7 @@
 #include "support/standinjava.h"
 #include "support/testmain.h"
 
+#include <QAbstractButton>
 #include <QApplication>
 #include <QClipboard>
 #include <QDir>
@@ -62,6 +63,11 @@ private:
     void finishPage(const QString &nextStep)
     {
         const auto isGreen = [this] {
+            // Only the hosts file of this computer has the names of the services.
+            auto *offer = driver().wizard().currentPage()->findChild<QAbstractButton *>(
+                u"connectionFixButton"_s);
+            if (offer != nullptr && offer->isVisible())
+                offer->click();
             const State state = driver().wizard().currentPage()->status().state;
             if (state == State::Error) // On a busy computer, a service can respond too late.
                 connectionTests().startMissing();
