@@ -88,7 +88,12 @@ void deployOrCheckHosts(CommandContext &context)
 
 bool shouldAskNodes(const ClusterPlan &plan, const CommandContext &context)
 {
-    const bool canSignIn = sshAccessFromPlan(plan) != SshAccess() ||
+    SshAccess access = sshAccessFromPlan(plan);
+    // Before the first deployment, the owner may come from the test of HDFS, and not from SSH.
+    if (!plan.eventStore.dataNodes.isEmpty() && !plan.security.clusterPasswordExists &&
+        !plan.security.adminPasswordExists)
+        access.owner.clear();
+    const bool canSignIn = access != SshAccess() ||
                            !(context.text(u"--user"_s) + context.text(u"--owner"_s)).isEmpty();
     return canSignIn && !context.hasFlag(u"--offline"_s) && checkSshDeploymentSupport(plan);
 }

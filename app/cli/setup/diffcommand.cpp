@@ -37,7 +37,9 @@ QString commandThatDeploys(const ClusterPlan &plan, const QList<Baseline> &basel
     if (std::ranges::count(baselines, BaselineKind::Folder, &Baseline::kind) == baselines.size())
         return u"deploy --local"_s;
     const bool hasCopies = std::ranges::count(baselines, BaselineKind::Copy, &Baseline::kind) > 0;
-    return hasCopies || plan.ssh == SshPlan() ? u"bundle --out bundles"_s : u"deploy"_s;
+    SshPlan ssh = plan.ssh;
+    ssh.owner.clear(); // The test of HDFS enters it for every way to deploy.
+    return hasCopies || ssh == SshPlan() ? u"bundle --out bundles"_s : u"deploy"_s;
 }
 
 void compareWithFolders(const DeploymentInput &input, CommandContext &context)

@@ -102,7 +102,9 @@ bool areNodesOnThisComputer(const ClusterPlan &plan, const SshAccess &access)
         folders.insert(QFileInfo(node.folderOnThisComputer()).canonicalFilePath());
     // The nodes count as local only if each has its own existing folder on this computer. If two
     // nodes have the same path, they are evidently meant for different hosts.
-    return access == SshAccess() && !folders.contains(QString()) &&
+    SshAccess ownerOnly; // The test of HDFS enters the owner for every way to deploy.
+    ownerOnly.owner = access.owner.isEmpty() ? QString() : plan.ssh.owner;
+    return access == ownerOnly && !folders.contains(QString()) &&
            folders.size() == plan.nodes.size();
 }
 

@@ -125,7 +125,10 @@ Suitability SshDeployTarget::suitability() const
         return Suitability::Impossible;
     if (session().deploymentState().isKnownAsDeployed())
         return Suitability::Required;
-    return sshAccessFromPlan(plan()) != SshAccess() ? Suitability::Prepared : Suitability::Possible;
+    // The owner alone says nothing about SSH, because the test of HDFS enters it too.
+    SshAccess access = sshAccessFromPlan(plan());
+    access.owner.clear();
+    return access != SshAccess() ? Suitability::Prepared : Suitability::Possible;
 }
 
 /// The dry run also compares the passwords of the nodes with those of this computer.
