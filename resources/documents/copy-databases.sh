@@ -1,7 +1,7 @@
 #!/bin/sh
 # Copies the databases of the cluster to their new places. Run it once, after databases.sh, while all nodes are stopped.
 # Usage: sh copy-databases.sh
-# It signs in as the nodes' database users, and changes nothing in the old databases. If your servers need TLS, set up
+# The script signs in as the nodes' database users, and only reads the old databases. If your servers need TLS, set up
 # your database client for it first, for example in ~/.my.cnf or with PGSSLMODE.
 {{! model/setup/output/databasemoves.cpp has the values, which are already quoted for the shell. }}
 set -eu

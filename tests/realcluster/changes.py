@@ -119,7 +119,7 @@ class ChangesFromZips(EventPair):
                 traffic.close()
             second.follow('CLOSE THE EVENT PORTS')
             first.follow('CLOSE THE EVENT PORTS')
-            time.sleep(5)
+            time.sleep(5)  # UPDATE.txt asks for five seconds between closing the ports and the stop.
             second.follow('STOP')
             first.follow('STOP')
             in_pause()

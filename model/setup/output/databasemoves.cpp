@@ -17,7 +17,7 @@ namespace {
 struct LocatedDatabase {
     DatabasePlace place = {};
     QStringList addresses = {};
-    QString service = {}; ///< What else selects the server: Oracle's service, or a named instance.
+    QString service = {}; ///< Oracle's service or SID, or the instance of SQL Server.
 };
 
 QString addressText(const QString &host, int port)

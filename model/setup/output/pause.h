@@ -28,7 +28,7 @@ struct Pause {
     bool movesHdfs = false;
     /// The passwords that change for a user who stays. No server can take both at once.
     QStringList passwordNames = {};
-    /// Those of `passwordNames` whose new values the servers are known to take already.
+    /// The changed passwords whose new values the servers are known to accept already.
     QStringList passwordNamesOnServers = {};
     /// True if an address to which the publishers send stops receiving events.
     bool movesReceivers = false;

@@ -14,7 +14,7 @@ namespace das {
 struct BundleReview {
     Review review = {}; ///< It has only the risks that the sender must accept.
     PasswordRequest missingPasswords = {};
-    Secrets earlierPasswords = {};  ///< Those of the earlier bundles, if a password changes.
+    Secrets earlierPasswords = {};  ///< The earlier bundles' passwords, if one changes.
     bool needsFirstKeyPair = false; ///< See Comparison::needsFirstKeyPair.
     /// Translated warnings about keys and passwords that differ from those of the nodes' files on
     /// this computer, or else from those of their earlier bundles.

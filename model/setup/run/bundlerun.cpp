@@ -84,7 +84,7 @@ Result<> confirmFailedTestsOfBundles(BundleRun &run)
              .input = {.plan = input.plan, .profile = input.profile, .secrets = input.secrets},
              .earlierPasswords = run.result.review.earlierPasswords},
             readiness, [&run] { return run.isStopRequested(); });
-    else if (run.request.confirmedReview) // It includes the failed tests that were known.
+    else if (run.request.confirmedReview) // A confirmed review includes the known failed tests.
         failures = readiness.describeFailedTests();
     if (!failures.isEmpty() &&
         (!run.callbacks.acceptFailedTests || !run.callbacks.acceptFailedTests(failures)))

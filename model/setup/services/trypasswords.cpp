@@ -31,7 +31,7 @@ QList<ProbeReport> subversionSignIn(const ProbeInput &input, const CancelCheck &
     return std::ranges::any_of(reports, judgesPassword) ? reports : QList<ProbeReport>();
 }
 
-/// What a sign-in to the servers of one service has found.
+/// The results of trying one password at all servers of a service.
 struct SignInTrial {
     QList<ReadinessRow> rows;
     QStringList refusals;

@@ -9,7 +9,7 @@ namespace das {
 struct PasswordChange {
     /// kDatabasePasswordName stands for the passwords of all database servers.
     QStringList names;
-    ProbeInput input; ///< It has the new passwords.
+    ProbeInput input; ///< The plan, with the new passwords.
     /// The passwords that the nodes have. A server that takes only such a one has not failed,
     /// because it gets the new one while the nodes are stopped.
     Secrets earlierPasswords = {};

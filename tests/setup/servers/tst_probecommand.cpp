@@ -229,7 +229,7 @@ private slots:
             QVERIFY2(next.exitCode == ExitDone &&
                          (next.out + next.err).contains("Gives the nodes' user the new password"),
                      next.err.constData());
-            // It has neither that of the nodes nor this one.
+            // The server accepts neither the nodes' password nor the mistyped one.
             const QByteArray before = readFile(output).value();
             qputenv(variable, "mistyped");
             const CliRun refused = runCliCommand(command);

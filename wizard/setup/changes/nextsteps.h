@@ -4,7 +4,7 @@
 
 namespace das {
 
-/// What people must do after a deployment method has written a change.
+/// The tasks that remain for the administrators after zips or folders have been written.
 struct NextSteps {
     QString text = {};
     QList<CheckRow> rows = {}; ///< The steps that the result will list.
