@@ -59,8 +59,10 @@ ARGUMENTS
     if [ ! "$runs_from" -ef "$server_home" ]; then
         return 1
     fi
-    if [ -n "$has_server_class" ] && as_owner test "/proc/$1/root$runs_from" -ef "$server_home"; then
-        return 0
+    if as_owner test "/proc/$1/root$runs_from" -ef "$server_home"; then
+        [ -z "$has_server_class" ] || return 0
+    elif as_owner test -d "/proc/$1/root$runs_from"; then
+        return 1 # It runs in a container, which has another folder at this path.
     fi
     is_named_in_pid_file "$1"
 }

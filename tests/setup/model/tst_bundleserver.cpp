@@ -314,6 +314,25 @@ private slots:
         VERIFY_RUN(run(u"inspect"_s), 0, u"server=%1:"_s.arg(serverOfRoot.process()));
     }
 
+    void server_in_a_container_is_not_found_even_if_it_has_the_last_process_id()
+    {
+        if (QProcess::execute(u"unshare"_s, {u"--mount"_s, u"true"_s}) != 0)
+            DAS_SKIP_UNPRIVILEGED("no right to mount a folder");
+        m_fixture->chownInstallationFolder(0);
+        QCOMPARE(installNewBundle().exitCode, 0);
+        const QTemporaryDir otherFolder;
+        QProcess server;
+        server.start(u"unshare"_s,
+                     {u"--mount"_s, u"sh"_s, u"-c"_s,
+                      uR"(echo $$ >"$1/wso2carbon.pid"; mount --bind "$0" "$1"; echo; read line)"_s,
+                      otherFolder.path(), m_fixture->home, u"-Dcarbon.home="_s + m_fixture->home,
+                      QString::fromLatin1(test::StandInServer::kServerClass)});
+        QVERIFY(server.waitForReadyRead());
+        VERIFY_RUN(run(u"status"_s), 1, "is stopped");
+        server.closeWriteChannel();
+        QVERIFY(server.waitForFinished());
+    }
+
     void server_of_another_group_is_found_and_stopped()
     {
         QCOMPARE(installNewBundle().exitCode, 0);
