@@ -12806,10 +12806,6 @@
         <translation>اتبع ملف UPDATE.txt الخاص بالعقدة، أو أعد تشغيلها باستخدام DAS Setup</translation>
     </message>
     <message>
-        <source>%1 had no earlier bundles of this plan, so nothing was compared. To name a change and its steps, use the folder of the last set.</source>
-        <translation>لم يحتوِ %1 على رزم سابقة لهذه الخطة، لذا لم تُجرَ أي مقارنة. لذكر التغيير وخطواته، استخدم مجلد المجموعة الأخيرة.</translation>
-    </message>
-    <message>
         <source>The key of the nodes changes, so passwords that they have encrypted must be entered again.</source>
         <translation>يتغير مفتاح العقد، لذا يجب إدخال كلمات المرور التي شفّرتها من جديد.</translation>
     </message>
@@ -13461,10 +13457,6 @@
     <message>
         <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove %4 from it</source>
         <translation>%1 مفقودة، وللعنقود واحدة بالفعل. اسأل من أنشأها، واستخدم --secrets FILE أو %3، أو استعد %2. إذا كانت الخطة نسخة لعنقود جديد فاحذف %4 منها</translation>
-    </message>
-    <message>
-        <source>Set %1 in the plan, so that your colleagues get no second password. The plan could not be saved: %2</source>
-        <translation>اضبط %1 في الخطة كي لا يحصل زملاؤك على كلمة مرور ثانية. تعذّر حفظ الخطة: %2</translation>
     </message>
     <message>
         <source>The plan now records which passwords exist. Give your colleagues this version, so that they get no second ones.</source>
@@ -14299,10 +14291,6 @@
         <translation>لا تطلب تغييرها هناك إلا بعد توقف كل العقد.</translation>
     </message>
     <message>
-        <source>Running nodes lose events once their password changes on the server, so give them a new database user instead</source>
-        <translation>تفقد العقد العاملة الأحداث فور تغيّر كلمة مرورها على الخادم، لذا امنحها مستخدم قاعدة بيانات جديدًا بدلًا من ذلك</translation>
-    </message>
-    <message>
         <source>Copies the moved databases with %1, while all nodes are stopped.</source>
         <translation>ينسخ قواعد البيانات المنقولة باستخدام %1، بينما كل العقد متوقفة.</translation>
     </message>
@@ -14313,6 +14301,126 @@
     <message>
         <source>The old databases stay untouched. Their data is missing until somebody copies it.</source>
         <translation>تبقى قواعد البيانات القديمة كما هي. تظل بياناتها ناقصة إلى أن ينسخها أحد.</translation>
+    </message>
+    <message>
+        <source>To name the change and its steps, pass any zip of the last set with --previous.</source>
+        <translation>لمعرفة التغيير وخطواته، مرّر أي ملف zip من المجموعة الأخيرة عبر --previous.</translation>
+    </message>
+    <message>
+        <source>Any zip of the last set, if the output folder does not have that set</source>
+        <translation>أي ملف zip من المجموعة الأخيرة، إن لم تكن في مجلد الإخراج</translation>
+    </message>
+    <message>
+        <source>Why the change is made, such as a ticket. The history keeps it</source>
+        <translation>سبب التغيير، مثل رقم تذكرة. يحتفظ به السجل</translation>
+    </message>
+    <message>
+        <source>--reason: use at most %1 characters</source>
+        <translation>--reason: استخدم %1 حرفًا على الأكثر</translation>
+    </message>
+    <message>
+        <source>Set %1 in the plan, so that your colleagues do not take the cluster for a new one. The plan could not be saved: %2</source>
+        <translation>اضبط %1 في الخطة حتى لا يحسب زملاؤك العنقود جديدًا. تعذّر حفظ الخطة: %2</translation>
+    </message>
+    <message>
+        <source>Node name</source>
+        <translation>اسم العقدة</translation>
+    </message>
+    <message>
+        <source>All servers have stopped. The publishers queue their events until this is done:</source>
+        <translation>توقفت كل الخوادم. يضع الناشرون أحداثهم في الطابور حتى يُنجز ما يلي:</translation>
+    </message>
+    <message>
+        <source>The nodes need the previous password again. Does the server have it now?</source>
+        <translation>تحتاج العقد إلى كلمة المرور السابقة مجددًا. هل صارت على الخادم الآن؟</translation>
+    </message>
+    <message>
+        <source>waits for the password</source>
+        <translation>تنتظر كلمة المرور</translation>
+    </message>
+    <message>
+        <source>Is it done? Otherwise the servers start anyway, and may fail.</source>
+        <translation>هل أُنجز ذلك؟ وإلا فستبدأ الخوادم على أي حال وقد تفشل.</translation>
+    </message>
+    <message>
+        <source>Is it done? Otherwise the nodes start with their previous files.</source>
+        <translation>هل أُنجز ذلك؟ وإلا فستبدأ العقد بملفاتها السابقة.</translation>
+    </message>
+    <message>
+        <source>The new password was not set on its server</source>
+        <translation>لم تُضبط كلمة المرور الجديدة على خادمها</translation>
+    </message>
+    <message>
+        <source>Do not change the password on its server yet. The run waits for that when all servers have stopped.</source>
+        <translation>لا تغيّر كلمة المرور على خادمها بعد. ينتظر التشغيل ذلك بعد توقف كل الخوادم.</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>جديد</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>مُغيَّر</translation>
+    </message>
+    <message>
+        <source>Whole cluster</source>
+        <translation>العنقود كله</translation>
+    </message>
+    <message>
+        <source>The last set of bundles was not known, so any setting may change.</source>
+        <translation>لم تكن مجموعة الرزم الأخيرة معروفة، لذا قد يتغير أي إعداد.</translation>
+    </message>
+    <message>
+        <source>%1.zip goes to the folder of %2, whose service keeps its name.</source>
+        <translation>يُثبَّت %1.zip في مجلد %2، وتحتفظ خدمته باسمها.</translation>
+    </message>
+    <message>
+        <source>The nodes ask for %1.</source>
+        <translation>تطلب العقد %1.</translation>
+    </message>
+    <message>
+        <source>Find out what changes</source>
+        <translation>معرفة ما يتغير</translation>
+    </message>
+    <message>
+        <source>One administrator runs &quot;install --check&quot; with the new zip. If it names a password, a certificate, a database, an address or a port, these steps can lose events or data. Then create the bundles again, with a zip of the last set.</source>
+        <translation>يشغّل أحد المسؤولين &quot;install --check&quot; بملف zip الجديد. إذا ذكر كلمة مرور أو شهادة أو قاعدة بيانات أو عنوانًا أو منفذًا، فقد تضيّع هذه الخطوات أحداثًا أو بيانات. عندئذ أنشئ الرزم مجددًا بملف zip من المجموعة الأخيرة.</translation>
+    </message>
+    <message>
+        <source>The pause begins.</source>
+        <translation>يبدأ التوقف المؤقت.</translation>
+    </message>
+    <message>
+        <source>The pause ends.</source>
+        <translation>ينتهي التوقف المؤقت.</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>السبب: %1</translation>
+    </message>
+    <message>
+        <source>This is no node bundle. Choose one of the zips that the nodes last got</source>
+        <translation>هذه ليست رزمة عقدة. اختر أحد ملفات zip التي تلقتها العقد آخر مرة</translation>
+    </message>
+    <message>
+        <source>This is a bundle of another cluster. Choose one of the zips that the nodes last got</source>
+        <translation>هذه رزمة لعنقود آخر. اختر أحد ملفات zip التي تلقتها العقد آخر مرة</translation>
+    </message>
+    <message>
+        <source>This bundle fits no node of the plan. Choose that of another node</source>
+        <translation>لا تناسب هذه الرزمة أي عقدة في الخطة. اختر رزمة عقدة أخرى</translation>
+    </message>
+    <message>
+        <source>Running nodes lose events once their password changes on the server. Check the password. To change it in the pause, deploy on a terminal or in the window, and without a new node</source>
+        <translation>تفقد العقد العاملة أحداثًا فور تغيّر كلمة مرورها على الخادم. تحقق من كلمة المرور. لتغييرها أثناء التوقف المؤقت، انشر من طرفية أو من النافذة، ومن دون عقدة جديدة</translation>
+    </message>
+    <message>
+        <source>&amp;Test and continue</source>
+        <translation>الاختبار والمتابعة(&amp;T)</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>لا</translation>
     </message>
 </context>
 <context>
@@ -15076,6 +15184,49 @@ before: %2</source>
     <message>
         <source>What will have to be done</source>
         <translation>ما سيلزم فعله</translation>
+    </message>
+</context>
+<context>
+    <name>das::CostView</name>
+    <message>
+        <source>The whole cluster pauses</source>
+        <translation>يتوقف العنقود كله مؤقتًا</translation>
+    </message>
+    <message>
+        <source>No server restarts</source>
+        <translation>لا يُعاد تشغيل أي خادم</translation>
+    </message>
+    <message>
+        <source>Restart: %1</source>
+        <translation>إعادة التشغيل: %1</translation>
+    </message>
+    <message>
+        <source>Other costs are not known</source>
+        <translation>التكاليف الأخرى غير معروفة</translation>
+    </message>
+    <message>
+        <source>The publishers must pause</source>
+        <translation>يجب أن يتوقف الناشرون مؤقتًا</translation>
+    </message>
+    <message>
+        <source>Data must be copied</source>
+        <translation>يجب نسخ البيانات</translation>
+    </message>
+    <message>
+        <source>The publishers need the new certificate</source>
+        <translation>يحتاج الناشرون إلى الشهادة الجديدة</translation>
+    </message>
+    <message>
+        <source>The firewall&apos;s rules change</source>
+        <translation>تتغير قواعد جدار الحماية</translation>
+    </message>
+    <message>
+        <source>What it costs</source>
+        <translation>ما يكلّفه</translation>
+    </message>
+    <message>
+        <source>Reason or ticket</source>
+        <translation>السبب أو التذكرة</translation>
     </message>
 </context>
 <context>
@@ -17095,6 +17246,18 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Enter the cluster password</source>
         <translation>أدخل كلمة مرور العنقود</translation>
     </message>
+    <message>
+        <source>A zip of the last set</source>
+        <translation>ملف zip من المجموعة الأخيرة</translation>
+    </message>
+    <message>
+        <source>Any zip that a node has last got shows what changes. Without one, the steps are those of an unknown change.</source>
+        <translation>أي ملف zip تلقته عقدة آخر مرة يبيّن ما يتغير. ومن دونه تكون الخطوات خطوات تغيير غير معروف.</translation>
+    </message>
+    <message>
+        <source>Choose a zip of the last set</source>
+        <translation>اختيار ملف zip من المجموعة الأخيرة</translation>
+    </message>
 </context>
 <context>
     <name>das::NodeActions</name>
@@ -18340,10 +18503,6 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Drawing</source>
         <translation>الرسم</translation>
     </message>
-    <message>
-        <source>Summary</source>
-        <translation>الملخص</translation>
-    </message>
     <message numerus="yes">
         <source>%n changed files</source>
         <translation>
@@ -18354,6 +18513,11 @@ If the databases are on several servers, add connections under &quot;More option
             <numerusform>%n ملفًا متغيرًا</numerusform>
             <numerusform>%n ملف متغير</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <comment>noun</comment>
+        <translation>التغيير</translation>
     </message>
 </context>
 <context>

@@ -12622,10 +12622,6 @@
         <translation>Folgen Sie der UPDATE.txt des Knotens, oder starten Sie ihn mit DAS Setup neu</translation>
     </message>
     <message>
-        <source>%1 had no earlier bundles of this plan, so nothing was compared. To name a change and its steps, use the folder of the last set.</source>
-        <translation>%1 enthielt keine früheren Bundles dieses Plans, daher wurde nichts verglichen. Um eine Änderung und ihre Schritte zu nennen, verwenden Sie den Ordner des letzten Satzes.</translation>
-    </message>
-    <message>
         <source>The key of the nodes changes, so passwords that they have encrypted must be entered again.</source>
         <translation>Der Schlüssel der Knoten ändert sich, daher müssen die von ihnen verschlüsselten Passwörter neu eingegeben werden.</translation>
     </message>
@@ -13269,10 +13265,6 @@
     <message>
         <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove %4 from it</source>
         <translation>%1 fehlt, und der Cluster hat bereits eines. Fragen Sie die Person, die es erstellt hat, und verwenden Sie --secrets FILE oder %3, oder stellen Sie %2 wieder her. Ist der Plan eine Kopie für einen neuen Cluster, entfernen Sie %4 daraus</translation>
-    </message>
-    <message>
-        <source>Set %1 in the plan, so that your colleagues get no second password. The plan could not be saved: %2</source>
-        <translation>Setzen Sie %1 im Plan, damit Ihre Kollegen kein zweites Passwort erhalten. Der Plan konnte nicht gespeichert werden: %2</translation>
     </message>
     <message>
         <source>The plan now records which passwords exist. Give your colleagues this version, so that they get no second ones.</source>
@@ -14091,10 +14083,6 @@
         <translation>Lassen Sie es dort erst ändern, wenn alle Knoten gestoppt sind.</translation>
     </message>
     <message>
-        <source>Running nodes lose events once their password changes on the server, so give them a new database user instead</source>
-        <translation>Laufende Knoten verlieren Ereignisse, sobald sich ihr Passwort auf dem Server ändert. Geben Sie ihnen daher lieber einen neuen Datenbankbenutzer</translation>
-    </message>
-    <message>
         <source>Copies the moved databases with %1, while all nodes are stopped.</source>
         <translation>Kopiert die umgezogenen Datenbanken mit %1, während alle Knoten gestoppt sind.</translation>
     </message>
@@ -14105,6 +14093,126 @@
     <message>
         <source>The old databases stay untouched. Their data is missing until somebody copies it.</source>
         <translation>Die alten Datenbanken bleiben unverändert. Ihre Daten fehlen, bis jemand sie kopiert.</translation>
+    </message>
+    <message>
+        <source>To name the change and its steps, pass any zip of the last set with --previous.</source>
+        <translation>Um die Änderung und ihre Schritte zu erfahren, übergeben Sie mit --previous eine beliebige ZIP-Datei des letzten Satzes.</translation>
+    </message>
+    <message>
+        <source>Any zip of the last set, if the output folder does not have that set</source>
+        <translation>Eine beliebige ZIP-Datei des letzten Satzes, falls er nicht im Ausgabeordner liegt</translation>
+    </message>
+    <message>
+        <source>Why the change is made, such as a ticket. The history keeps it</source>
+        <translation>Der Grund der Änderung, etwa ein Ticket. Der Verlauf bewahrt ihn auf</translation>
+    </message>
+    <message>
+        <source>--reason: use at most %1 characters</source>
+        <translation>--reason: Verwenden Sie höchstens %1 Zeichen</translation>
+    </message>
+    <message>
+        <source>Set %1 in the plan, so that your colleagues do not take the cluster for a new one. The plan could not be saved: %2</source>
+        <translation>Setzen Sie %1 im Plan, damit Ihre Kollegen den Cluster nicht für einen neuen halten. Der Plan konnte nicht gespeichert werden: %2</translation>
+    </message>
+    <message>
+        <source>Node name</source>
+        <translation>Knotenname</translation>
+    </message>
+    <message>
+        <source>All servers have stopped. The publishers queue their events until this is done:</source>
+        <translation>Alle Server sind gestoppt. Die Publisher puffern ihre Ereignisse, bis dies erledigt ist:</translation>
+    </message>
+    <message>
+        <source>The nodes need the previous password again. Does the server have it now?</source>
+        <translation>Die Knoten brauchen wieder das vorherige Passwort. Hat der Server es jetzt?</translation>
+    </message>
+    <message>
+        <source>waits for the password</source>
+        <translation>wartet auf das Passwort</translation>
+    </message>
+    <message>
+        <source>Is it done? Otherwise the servers start anyway, and may fail.</source>
+        <translation>Ist das erledigt? Andernfalls starten die Server trotzdem und können fehlschlagen.</translation>
+    </message>
+    <message>
+        <source>Is it done? Otherwise the nodes start with their previous files.</source>
+        <translation>Ist das erledigt? Andernfalls starten die Knoten mit ihren vorherigen Dateien.</translation>
+    </message>
+    <message>
+        <source>The new password was not set on its server</source>
+        <translation>Das neue Passwort wurde auf seinem Server nicht gesetzt</translation>
+    </message>
+    <message>
+        <source>Do not change the password on its server yet. The run waits for that when all servers have stopped.</source>
+        <translation>Ändern Sie das Passwort noch nicht auf seinem Server. Der Lauf wartet darauf, sobald alle Server gestoppt sind.</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>Neu</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>Geändert</translation>
+    </message>
+    <message>
+        <source>Whole cluster</source>
+        <translation>Ganzer Cluster</translation>
+    </message>
+    <message>
+        <source>The last set of bundles was not known, so any setting may change.</source>
+        <translation>Der letzte Satz von Bundles war nicht bekannt, daher kann sich jede Einstellung ändern.</translation>
+    </message>
+    <message>
+        <source>%1.zip goes to the folder of %2, whose service keeps its name.</source>
+        <translation>%1.zip gehört in den Ordner von %2, dessen Dienst seinen Namen behält.</translation>
+    </message>
+    <message>
+        <source>The nodes ask for %1.</source>
+        <translation>Die Knoten verlangen %1.</translation>
+    </message>
+    <message>
+        <source>Find out what changes</source>
+        <translation>Herausfinden, was sich ändert</translation>
+    </message>
+    <message>
+        <source>One administrator runs &quot;install --check&quot; with the new zip. If it names a password, a certificate, a database, an address or a port, these steps can lose events or data. Then create the bundles again, with a zip of the last set.</source>
+        <translation>Ein Administrator führt &quot;install --check&quot; mit der neuen ZIP-Datei aus. Nennt es ein Passwort, ein Zertifikat, eine Datenbank, eine Adresse oder einen Port, können bei diesen Schritten Ereignisse oder Daten verloren gehen. Erstellen Sie die Bundles dann erneut, mit einer ZIP-Datei des letzten Satzes.</translation>
+    </message>
+    <message>
+        <source>The pause begins.</source>
+        <translation>Die Pause beginnt.</translation>
+    </message>
+    <message>
+        <source>The pause ends.</source>
+        <translation>Die Pause endet.</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>Grund: %1</translation>
+    </message>
+    <message>
+        <source>This is no node bundle. Choose one of the zips that the nodes last got</source>
+        <translation>Dies ist kein Knoten-Bundle. Wählen Sie eine der ZIP-Dateien, die die Knoten zuletzt erhalten haben</translation>
+    </message>
+    <message>
+        <source>This is a bundle of another cluster. Choose one of the zips that the nodes last got</source>
+        <translation>Dies ist ein Bundle eines anderen Clusters. Wählen Sie eine der ZIP-Dateien, die die Knoten zuletzt erhalten haben</translation>
+    </message>
+    <message>
+        <source>This bundle fits no node of the plan. Choose that of another node</source>
+        <translation>Dieses Bundle passt zu keinem Knoten des Plans. Wählen Sie das eines anderen Knotens</translation>
+    </message>
+    <message>
+        <source>Running nodes lose events once their password changes on the server. Check the password. To change it in the pause, deploy on a terminal or in the window, and without a new node</source>
+        <translation>Laufende Knoten verlieren Ereignisse, sobald sich ihr Passwort auf dem Server ändert. Prüfen Sie das Passwort. Um es in der Pause zu ändern, stellen Sie in einem Terminal oder im Fenster und ohne neuen Knoten bereit</translation>
+    </message>
+    <message>
+        <source>&amp;Test and continue</source>
+        <translation>&amp;Testen und fortfahren</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>Nein</translation>
     </message>
 </context>
 <context>
@@ -14812,6 +14920,49 @@ vorher: %2</translation>
     <message>
         <source>What will have to be done</source>
         <translation>Was zu tun sein wird</translation>
+    </message>
+</context>
+<context>
+    <name>das::CostView</name>
+    <message>
+        <source>The whole cluster pauses</source>
+        <translation>Der ganze Cluster pausiert</translation>
+    </message>
+    <message>
+        <source>No server restarts</source>
+        <translation>Kein Server startet neu</translation>
+    </message>
+    <message>
+        <source>Restart: %1</source>
+        <translation>Neustart: %1</translation>
+    </message>
+    <message>
+        <source>Other costs are not known</source>
+        <translation>Weitere Folgen sind nicht bekannt</translation>
+    </message>
+    <message>
+        <source>The publishers must pause</source>
+        <translation>Die Publisher müssen pausieren</translation>
+    </message>
+    <message>
+        <source>Data must be copied</source>
+        <translation>Daten müssen kopiert werden</translation>
+    </message>
+    <message>
+        <source>The publishers need the new certificate</source>
+        <translation>Die Publisher brauchen das neue Zertifikat</translation>
+    </message>
+    <message>
+        <source>The firewall&apos;s rules change</source>
+        <translation>Die Regeln der Firewall ändern sich</translation>
+    </message>
+    <message>
+        <source>What it costs</source>
+        <translation>Was es kostet</translation>
+    </message>
+    <message>
+        <source>Reason or ticket</source>
+        <translation>Grund oder Ticket</translation>
     </message>
 </context>
 <context>
@@ -16703,6 +16854,18 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <source>Enter the cluster password</source>
         <translation>Geben Sie das Cluster-Passwort ein</translation>
     </message>
+    <message>
+        <source>A zip of the last set</source>
+        <translation>Eine ZIP-Datei des letzten Satzes</translation>
+    </message>
+    <message>
+        <source>Any zip that a node has last got shows what changes. Without one, the steps are those of an unknown change.</source>
+        <translation>Jede ZIP-Datei, die ein Knoten zuletzt erhalten hat, zeigt, was sich ändert. Ohne sie gelten die Schritte einer unbekannten Änderung.</translation>
+    </message>
+    <message>
+        <source>Choose a zip of the last set</source>
+        <translation>ZIP-Datei des letzten Satzes wählen</translation>
+    </message>
 </context>
 <context>
     <name>das::NodeActions</name>
@@ -17856,16 +18019,17 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <source>Drawing</source>
         <translation>Diagramm</translation>
     </message>
-    <message>
-        <source>Summary</source>
-        <translation>Zusammenfassung</translation>
-    </message>
     <message numerus="yes">
         <source>%n changed files</source>
         <translation>
             <numerusform>%n geänderte Datei</numerusform>
             <numerusform>%n geänderte Dateien</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <comment>noun</comment>
+        <translation>Änderung</translation>
     </message>
 </context>
 <context>

@@ -12622,10 +12622,6 @@
         <translation>Siga el UPDATE.txt del nodo o reinícielo con DAS Setup</translation>
     </message>
     <message>
-        <source>%1 had no earlier bundles of this plan, so nothing was compared. To name a change and its steps, use the folder of the last set.</source>
-        <translation>%1 no contenía paquetes anteriores de este plan, por lo que no se comparó nada. Para indicar un cambio y sus pasos, use la carpeta del último conjunto.</translation>
-    </message>
-    <message>
         <source>The key of the nodes changes, so passwords that they have encrypted must be entered again.</source>
         <translation>La clave de los nodos cambia, por lo que hay que volver a introducir las contraseñas que han cifrado.</translation>
     </message>
@@ -13269,10 +13265,6 @@
     <message>
         <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove %4 from it</source>
         <translation>Falta %1, y el clúster ya tiene una. Pregunte a quien la creó y use --secrets FILE o %3, o restaure %2. Si el plan es una copia para un clúster nuevo, quite %4 de él</translation>
-    </message>
-    <message>
-        <source>Set %1 in the plan, so that your colleagues get no second password. The plan could not be saved: %2</source>
-        <translation>Defina %1 en el plan para que sus colegas no reciban una segunda contraseña. No se pudo guardar el plan: %2</translation>
     </message>
     <message>
         <source>The plan now records which passwords exist. Give your colleagues this version, so that they get no second ones.</source>
@@ -14091,10 +14083,6 @@
         <translation>Pida que se cambie allí solo cuando todos los nodos estén detenidos.</translation>
     </message>
     <message>
-        <source>Running nodes lose events once their password changes on the server, so give them a new database user instead</source>
-        <translation>Los nodos en marcha pierden eventos en cuanto su contraseña cambia en el servidor, así que deles mejor un nuevo usuario de base de datos</translation>
-    </message>
-    <message>
         <source>Copies the moved databases with %1, while all nodes are stopped.</source>
         <translation>Copia con %1 las bases de datos trasladadas, mientras todos los nodos están detenidos.</translation>
     </message>
@@ -14105,6 +14093,126 @@
     <message>
         <source>The old databases stay untouched. Their data is missing until somebody copies it.</source>
         <translation>Las bases de datos antiguas quedan intactas. Sus datos faltan hasta que alguien los copie.</translation>
+    </message>
+    <message>
+        <source>To name the change and its steps, pass any zip of the last set with --previous.</source>
+        <translation>Para conocer el cambio y sus pasos, pase cualquier zip del último conjunto con --previous.</translation>
+    </message>
+    <message>
+        <source>Any zip of the last set, if the output folder does not have that set</source>
+        <translation>Cualquier zip del último conjunto, si la carpeta de salida no tiene ese conjunto</translation>
+    </message>
+    <message>
+        <source>Why the change is made, such as a ticket. The history keeps it</source>
+        <translation>El motivo del cambio, como un ticket. El historial lo conserva</translation>
+    </message>
+    <message>
+        <source>--reason: use at most %1 characters</source>
+        <translation>--reason: use como máximo %1 caracteres</translation>
+    </message>
+    <message>
+        <source>Set %1 in the plan, so that your colleagues do not take the cluster for a new one. The plan could not be saved: %2</source>
+        <translation>Establezca %1 en el plan, para que sus colegas no tomen el clúster por uno nuevo. No se pudo guardar el plan: %2</translation>
+    </message>
+    <message>
+        <source>Node name</source>
+        <translation>Nombre del nodo</translation>
+    </message>
+    <message>
+        <source>All servers have stopped. The publishers queue their events until this is done:</source>
+        <translation>Todos los servidores se han detenido. Los publicadores ponen en cola sus eventos hasta que se haga esto:</translation>
+    </message>
+    <message>
+        <source>The nodes need the previous password again. Does the server have it now?</source>
+        <translation>Los nodos necesitan de nuevo la contraseña anterior. ¿La tiene ya el servidor?</translation>
+    </message>
+    <message>
+        <source>waits for the password</source>
+        <translation>espera la contraseña</translation>
+    </message>
+    <message>
+        <source>Is it done? Otherwise the servers start anyway, and may fail.</source>
+        <translation>¿Está hecho? De lo contrario, los servidores se inician de todos modos y pueden fallar.</translation>
+    </message>
+    <message>
+        <source>Is it done? Otherwise the nodes start with their previous files.</source>
+        <translation>¿Está hecho? De lo contrario, los nodos se inician con sus archivos anteriores.</translation>
+    </message>
+    <message>
+        <source>The new password was not set on its server</source>
+        <translation>La nueva contraseña no se estableció en su servidor</translation>
+    </message>
+    <message>
+        <source>Do not change the password on its server yet. The run waits for that when all servers have stopped.</source>
+        <translation>No cambie todavía la contraseña en su servidor. La ejecución espera a ello cuando todos los servidores se han detenido.</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>Nuevo</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>Cambiado</translation>
+    </message>
+    <message>
+        <source>Whole cluster</source>
+        <translation>Todo el clúster</translation>
+    </message>
+    <message>
+        <source>The last set of bundles was not known, so any setting may change.</source>
+        <translation>No se conocía el último conjunto de paquetes, así que cualquier ajuste puede cambiar.</translation>
+    </message>
+    <message>
+        <source>%1.zip goes to the folder of %2, whose service keeps its name.</source>
+        <translation>%1.zip va a la carpeta de %2, cuyo servicio conserva su nombre.</translation>
+    </message>
+    <message>
+        <source>The nodes ask for %1.</source>
+        <translation>Los nodos piden %1.</translation>
+    </message>
+    <message>
+        <source>Find out what changes</source>
+        <translation>Averiguar qué cambia</translation>
+    </message>
+    <message>
+        <source>One administrator runs &quot;install --check&quot; with the new zip. If it names a password, a certificate, a database, an address or a port, these steps can lose events or data. Then create the bundles again, with a zip of the last set.</source>
+        <translation>Un administrador ejecuta &quot;install --check&quot; con el nuevo zip. Si nombra una contraseña, un certificado, una base de datos, una dirección o un puerto, estos pasos pueden perder eventos o datos. En ese caso, cree de nuevo los paquetes con un zip del último conjunto.</translation>
+    </message>
+    <message>
+        <source>The pause begins.</source>
+        <translation>Comienza la pausa.</translation>
+    </message>
+    <message>
+        <source>The pause ends.</source>
+        <translation>Termina la pausa.</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>Motivo: %1</translation>
+    </message>
+    <message>
+        <source>This is no node bundle. Choose one of the zips that the nodes last got</source>
+        <translation>Esto no es un paquete de nodo. Elija uno de los últimos zips que recibieron los nodos</translation>
+    </message>
+    <message>
+        <source>This is a bundle of another cluster. Choose one of the zips that the nodes last got</source>
+        <translation>Este es un paquete de otro clúster. Elija uno de los últimos zips que recibieron los nodos</translation>
+    </message>
+    <message>
+        <source>This bundle fits no node of the plan. Choose that of another node</source>
+        <translation>Este paquete no corresponde a ningún nodo del plan. Elija el de otro nodo</translation>
+    </message>
+    <message>
+        <source>Running nodes lose events once their password changes on the server. Check the password. To change it in the pause, deploy on a terminal or in the window, and without a new node</source>
+        <translation>Los nodos en ejecución pierden eventos en cuanto su contraseña cambia en el servidor. Compruebe la contraseña. Para cambiarla en la pausa, despliegue en un terminal o en la ventana, y sin un nodo nuevo</translation>
+    </message>
+    <message>
+        <source>&amp;Test and continue</source>
+        <translation>&amp;Probar y continuar</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>No</translation>
     </message>
 </context>
 <context>
@@ -14812,6 +14920,49 @@ antes: %2</translation>
     <message>
         <source>What will have to be done</source>
         <translation>Lo que habrá que hacer</translation>
+    </message>
+</context>
+<context>
+    <name>das::CostView</name>
+    <message>
+        <source>The whole cluster pauses</source>
+        <translation>Todo el clúster se pausa</translation>
+    </message>
+    <message>
+        <source>No server restarts</source>
+        <translation>Ningún servidor se reinicia</translation>
+    </message>
+    <message>
+        <source>Restart: %1</source>
+        <translation>Reinicio: %1</translation>
+    </message>
+    <message>
+        <source>Other costs are not known</source>
+        <translation>No se conocen otros costes</translation>
+    </message>
+    <message>
+        <source>The publishers must pause</source>
+        <translation>Los publicadores deben pausarse</translation>
+    </message>
+    <message>
+        <source>Data must be copied</source>
+        <translation>Hay que copiar datos</translation>
+    </message>
+    <message>
+        <source>The publishers need the new certificate</source>
+        <translation>Los publicadores necesitan el nuevo certificado</translation>
+    </message>
+    <message>
+        <source>The firewall&apos;s rules change</source>
+        <translation>Cambian las reglas del cortafuegos</translation>
+    </message>
+    <message>
+        <source>What it costs</source>
+        <translation>Lo que cuesta</translation>
+    </message>
+    <message>
+        <source>Reason or ticket</source>
+        <translation>Motivo o ticket</translation>
     </message>
 </context>
 <context>
@@ -16703,6 +16854,18 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <source>Enter the cluster password</source>
         <translation>Introduzca la contraseña del clúster</translation>
     </message>
+    <message>
+        <source>A zip of the last set</source>
+        <translation>Un zip del último conjunto</translation>
+    </message>
+    <message>
+        <source>Any zip that a node has last got shows what changes. Without one, the steps are those of an unknown change.</source>
+        <translation>Cualquiera de los últimos zips que recibió un nodo muestra qué cambia. Sin uno, los pasos son los de un cambio desconocido.</translation>
+    </message>
+    <message>
+        <source>Choose a zip of the last set</source>
+        <translation>Elegir un zip del último conjunto</translation>
+    </message>
 </context>
 <context>
     <name>das::NodeActions</name>
@@ -17856,16 +18019,17 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <source>Drawing</source>
         <translation>Diagrama</translation>
     </message>
-    <message>
-        <source>Summary</source>
-        <translation>Resumen</translation>
-    </message>
     <message numerus="yes">
         <source>%n changed files</source>
         <translation>
             <numerusform>%n archivo modificado</numerusform>
             <numerusform>%n archivos modificados</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <comment>noun</comment>
+        <translation>Cambio</translation>
     </message>
 </context>
 <context>

@@ -12622,10 +12622,6 @@
         <translation>Siga o UPDATE.txt do nó ou reinicie-o com o DAS Setup</translation>
     </message>
     <message>
-        <source>%1 had no earlier bundles of this plan, so nothing was compared. To name a change and its steps, use the folder of the last set.</source>
-        <translation>%1 não tinha bundles anteriores deste plano, por isso nada foi comparado. Para indicar uma alteração e suas etapas, use a pasta do último conjunto.</translation>
-    </message>
-    <message>
         <source>The key of the nodes changes, so passwords that they have encrypted must be entered again.</source>
         <translation>A chave dos nós muda, por isso as senhas que eles criptografaram precisam ser informadas novamente.</translation>
     </message>
@@ -13269,10 +13265,6 @@
     <message>
         <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove %4 from it</source>
         <translation>Falta %1, e o cluster já tem uma. Pergunte a quem a criou e use --secrets FILE ou %3, ou restaure %2. Se o plano é uma cópia para um novo cluster, remova %4 dele</translation>
-    </message>
-    <message>
-        <source>Set %1 in the plan, so that your colleagues get no second password. The plan could not be saved: %2</source>
-        <translation>Defina %1 no plano para que seus colegas não recebam uma segunda senha. Não foi possível salvar o plano: %2</translation>
     </message>
     <message>
         <source>The plan now records which passwords exist. Give your colleagues this version, so that they get no second ones.</source>
@@ -14091,10 +14083,6 @@
         <translation>Peça que ela seja alterada lá só quando todos os nós estiverem parados.</translation>
     </message>
     <message>
-        <source>Running nodes lose events once their password changes on the server, so give them a new database user instead</source>
-        <translation>Os nós em execução perdem eventos assim que a sua senha muda no servidor, por isso dê a eles um novo usuário de banco de dados</translation>
-    </message>
-    <message>
         <source>Copies the moved databases with %1, while all nodes are stopped.</source>
         <translation>Copia com %1 os bancos de dados movidos, enquanto todos os nós estão parados.</translation>
     </message>
@@ -14105,6 +14093,126 @@
     <message>
         <source>The old databases stay untouched. Their data is missing until somebody copies it.</source>
         <translation>Os bancos de dados antigos ficam intactos. Os seus dados faltam até que alguém os copie.</translation>
+    </message>
+    <message>
+        <source>To name the change and its steps, pass any zip of the last set with --previous.</source>
+        <translation>Para saber a alteração e suas etapas, passe qualquer zip do último conjunto com --previous.</translation>
+    </message>
+    <message>
+        <source>Any zip of the last set, if the output folder does not have that set</source>
+        <translation>Qualquer zip do último conjunto, se a pasta de saída não tiver esse conjunto</translation>
+    </message>
+    <message>
+        <source>Why the change is made, such as a ticket. The history keeps it</source>
+        <translation>O motivo da alteração, como um chamado. O histórico o guarda</translation>
+    </message>
+    <message>
+        <source>--reason: use at most %1 characters</source>
+        <translation>--reason: use no máximo %1 caracteres</translation>
+    </message>
+    <message>
+        <source>Set %1 in the plan, so that your colleagues do not take the cluster for a new one. The plan could not be saved: %2</source>
+        <translation>Defina %1 no plano, para que seus colegas não tomem o cluster por um novo. Não foi possível salvar o plano: %2</translation>
+    </message>
+    <message>
+        <source>Node name</source>
+        <translation>Nome do nó</translation>
+    </message>
+    <message>
+        <source>All servers have stopped. The publishers queue their events until this is done:</source>
+        <translation>Todos os servidores pararam. Os publicadores enfileiram seus eventos até que isto seja feito:</translation>
+    </message>
+    <message>
+        <source>The nodes need the previous password again. Does the server have it now?</source>
+        <translation>Os nós precisam novamente da senha anterior. O servidor já a tem?</translation>
+    </message>
+    <message>
+        <source>waits for the password</source>
+        <translation>aguarda a senha</translation>
+    </message>
+    <message>
+        <source>Is it done? Otherwise the servers start anyway, and may fail.</source>
+        <translation>Está feito? Caso contrário, os servidores iniciam mesmo assim e podem falhar.</translation>
+    </message>
+    <message>
+        <source>Is it done? Otherwise the nodes start with their previous files.</source>
+        <translation>Está feito? Caso contrário, os nós iniciam com seus arquivos anteriores.</translation>
+    </message>
+    <message>
+        <source>The new password was not set on its server</source>
+        <translation>A nova senha não foi definida em seu servidor</translation>
+    </message>
+    <message>
+        <source>Do not change the password on its server yet. The run waits for that when all servers have stopped.</source>
+        <translation>Ainda não altere a senha em seu servidor. A execução aguarda isso quando todos os servidores tiverem parado.</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>Novo</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>Alterado</translation>
+    </message>
+    <message>
+        <source>Whole cluster</source>
+        <translation>Todo o cluster</translation>
+    </message>
+    <message>
+        <source>The last set of bundles was not known, so any setting may change.</source>
+        <translation>O último conjunto de bundles não era conhecido, então qualquer configuração pode mudar.</translation>
+    </message>
+    <message>
+        <source>%1.zip goes to the folder of %2, whose service keeps its name.</source>
+        <translation>%1.zip vai para a pasta de %2, cujo serviço mantém o nome.</translation>
+    </message>
+    <message>
+        <source>The nodes ask for %1.</source>
+        <translation>Os nós pedem %1.</translation>
+    </message>
+    <message>
+        <source>Find out what changes</source>
+        <translation>Descobrir o que muda</translation>
+    </message>
+    <message>
+        <source>One administrator runs &quot;install --check&quot; with the new zip. If it names a password, a certificate, a database, an address or a port, these steps can lose events or data. Then create the bundles again, with a zip of the last set.</source>
+        <translation>Um administrador executa &quot;install --check&quot; com o novo zip. Se ele citar uma senha, um certificado, um banco de dados, um endereço ou uma porta, estas etapas podem perder eventos ou dados. Nesse caso, crie os bundles novamente com um zip do último conjunto.</translation>
+    </message>
+    <message>
+        <source>The pause begins.</source>
+        <translation>A pausa começa.</translation>
+    </message>
+    <message>
+        <source>The pause ends.</source>
+        <translation>A pausa termina.</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>Motivo: %1</translation>
+    </message>
+    <message>
+        <source>This is no node bundle. Choose one of the zips that the nodes last got</source>
+        <translation>Isto não é um bundle de nó. Escolha um dos últimos zips que os nós receberam</translation>
+    </message>
+    <message>
+        <source>This is a bundle of another cluster. Choose one of the zips that the nodes last got</source>
+        <translation>Este é um bundle de outro cluster. Escolha um dos últimos zips que os nós receberam</translation>
+    </message>
+    <message>
+        <source>This bundle fits no node of the plan. Choose that of another node</source>
+        <translation>Este bundle não corresponde a nenhum nó do plano. Escolha o de outro nó</translation>
+    </message>
+    <message>
+        <source>Running nodes lose events once their password changes on the server. Check the password. To change it in the pause, deploy on a terminal or in the window, and without a new node</source>
+        <translation>Os nós em execução perdem eventos assim que sua senha muda no servidor. Verifique a senha. Para alterá-la na pausa, implante em um terminal ou na janela, e sem um novo nó</translation>
+    </message>
+    <message>
+        <source>&amp;Test and continue</source>
+        <translation>&amp;Testar e continuar</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>Não</translation>
     </message>
 </context>
 <context>
@@ -14812,6 +14920,49 @@ antes: %2</translation>
     <message>
         <source>What will have to be done</source>
         <translation>O que terá de ser feito</translation>
+    </message>
+</context>
+<context>
+    <name>das::CostView</name>
+    <message>
+        <source>The whole cluster pauses</source>
+        <translation>Todo o cluster pausa</translation>
+    </message>
+    <message>
+        <source>No server restarts</source>
+        <translation>Nenhum servidor reinicia</translation>
+    </message>
+    <message>
+        <source>Restart: %1</source>
+        <translation>Reinício: %1</translation>
+    </message>
+    <message>
+        <source>Other costs are not known</source>
+        <translation>Outros custos não são conhecidos</translation>
+    </message>
+    <message>
+        <source>The publishers must pause</source>
+        <translation>Os publicadores devem pausar</translation>
+    </message>
+    <message>
+        <source>Data must be copied</source>
+        <translation>É preciso copiar dados</translation>
+    </message>
+    <message>
+        <source>The publishers need the new certificate</source>
+        <translation>Os publicadores precisam do novo certificado</translation>
+    </message>
+    <message>
+        <source>The firewall&apos;s rules change</source>
+        <translation>As regras do firewall mudam</translation>
+    </message>
+    <message>
+        <source>What it costs</source>
+        <translation>O que custa</translation>
+    </message>
+    <message>
+        <source>Reason or ticket</source>
+        <translation>Motivo ou chamado</translation>
     </message>
 </context>
 <context>
@@ -16703,6 +16854,18 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>Enter the cluster password</source>
         <translation>Digite a senha do cluster</translation>
     </message>
+    <message>
+        <source>A zip of the last set</source>
+        <translation>Um zip do último conjunto</translation>
+    </message>
+    <message>
+        <source>Any zip that a node has last got shows what changes. Without one, the steps are those of an unknown change.</source>
+        <translation>Qualquer um dos últimos zips que um nó recebeu mostra o que muda. Sem um, as etapas são as de uma alteração desconhecida.</translation>
+    </message>
+    <message>
+        <source>Choose a zip of the last set</source>
+        <translation>Escolher um zip do último conjunto</translation>
+    </message>
 </context>
 <context>
     <name>das::NodeActions</name>
@@ -17856,16 +18019,17 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>Drawing</source>
         <translation>Diagrama</translation>
     </message>
-    <message>
-        <source>Summary</source>
-        <translation>Resumo</translation>
-    </message>
     <message numerus="yes">
         <source>%n changed files</source>
         <translation>
             <numerusform>%n arquivo alterado</numerusform>
             <numerusform>%n arquivos alterados</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <comment>noun</comment>
+        <translation>Alteração</translation>
     </message>
 </context>
 <context>

@@ -12576,10 +12576,6 @@
         <translation>请按照该节点的 UPDATE.txt 操作，或用 DAS Setup 重启它</translation>
     </message>
     <message>
-        <source>%1 had no earlier bundles of this plan, so nothing was compared. To name a change and its steps, use the folder of the last set.</source>
-        <translation>%1 中没有此方案较早的节点包，因此未进行任何比较。要列出更改及其步骤，请使用上一组节点包所在的文件夹。</translation>
-    </message>
-    <message>
         <source>The key of the nodes changes, so passwords that they have encrypted must be entered again.</source>
         <translation>节点的密钥将更改，因此必须重新输入它们加密过的密码。</translation>
     </message>
@@ -13221,10 +13217,6 @@
     <message>
         <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove %4 from it</source>
         <translation>缺少 %1，而集群已经有一个。请询问创建者，并使用 --secrets FILE 或 %3，或者恢复 %2。如果该方案是用于新集群的副本，请从中删除 %4</translation>
-    </message>
-    <message>
-        <source>Set %1 in the plan, so that your colleagues get no second password. The plan could not be saved: %2</source>
-        <translation>请在方案中设置 %1，以免同事得到第二个密码。无法保存方案：%2</translation>
     </message>
     <message>
         <source>The plan now records which passwords exist. Give your colleagues this version, so that they get no second ones.</source>
@@ -14039,10 +14031,6 @@
         <translation>请在所有节点停止后再在那里更改。</translation>
     </message>
     <message>
-        <source>Running nodes lose events once their password changes on the server, so give them a new database user instead</source>
-        <translation>密码一旦在服务器上更改，运行中的节点就会丢失事件，因此请改为给它们一个新的数据库用户</translation>
-    </message>
-    <message>
         <source>Copies the moved databases with %1, while all nodes are stopped.</source>
         <translation>在所有节点停止期间，用 %1 复制迁移的数据库。</translation>
     </message>
@@ -14053,6 +14041,126 @@
     <message>
         <source>The old databases stay untouched. Their data is missing until somebody copies it.</source>
         <translation>旧数据库保持不变。在有人复制之前，其中的数据不会出现在新数据库中。</translation>
+    </message>
+    <message>
+        <source>To name the change and its steps, pass any zip of the last set with --previous.</source>
+        <translation>要列出更改及其步骤，请用 --previous 传入上一组中的任意一个 zip。</translation>
+    </message>
+    <message>
+        <source>Any zip of the last set, if the output folder does not have that set</source>
+        <translation>上一组中的任意一个 zip，用于输出文件夹中没有该组的情况</translation>
+    </message>
+    <message>
+        <source>Why the change is made, such as a ticket. The history keeps it</source>
+        <translation>更改的原因，例如工单。历史记录会保留它</translation>
+    </message>
+    <message>
+        <source>--reason: use at most %1 characters</source>
+        <translation>--reason：最多使用 %1 个字符</translation>
+    </message>
+    <message>
+        <source>Set %1 in the plan, so that your colleagues do not take the cluster for a new one. The plan could not be saved: %2</source>
+        <translation>请在方案中设置 %1，以免同事把该集群当作新集群。无法保存方案：%2</translation>
+    </message>
+    <message>
+        <source>Node name</source>
+        <translation>节点名称</translation>
+    </message>
+    <message>
+        <source>All servers have stopped. The publishers queue their events until this is done:</source>
+        <translation>所有服务器均已停止。在完成以下操作之前，发布端会将事件排队：</translation>
+    </message>
+    <message>
+        <source>The nodes need the previous password again. Does the server have it now?</source>
+        <translation>节点需要重新使用之前的密码。服务器现在是该密码吗？</translation>
+    </message>
+    <message>
+        <source>waits for the password</source>
+        <translation>正在等待密码</translation>
+    </message>
+    <message>
+        <source>Is it done? Otherwise the servers start anyway, and may fail.</source>
+        <translation>完成了吗？否则服务器仍会启动，并可能失败。</translation>
+    </message>
+    <message>
+        <source>Is it done? Otherwise the nodes start with their previous files.</source>
+        <translation>完成了吗？否则节点将使用之前的文件启动。</translation>
+    </message>
+    <message>
+        <source>The new password was not set on its server</source>
+        <translation>新密码未在其服务器上设置</translation>
+    </message>
+    <message>
+        <source>Do not change the password on its server yet. The run waits for that when all servers have stopped.</source>
+        <translation>请先不要在其服务器上更改密码。所有服务器停止后，运行会等待此操作。</translation>
+    </message>
+    <message>
+        <source>New</source>
+        <translation>新增</translation>
+    </message>
+    <message>
+        <source>Changed</source>
+        <translation>已更改</translation>
+    </message>
+    <message>
+        <source>Whole cluster</source>
+        <translation>整个集群</translation>
+    </message>
+    <message>
+        <source>The last set of bundles was not known, so any setting may change.</source>
+        <translation>上一组节点包未知，因此任何设置都可能更改。</translation>
+    </message>
+    <message>
+        <source>%1.zip goes to the folder of %2, whose service keeps its name.</source>
+        <translation>%1.zip 安装到 %2 的文件夹，其服务保留原名。</translation>
+    </message>
+    <message>
+        <source>The nodes ask for %1.</source>
+        <translation>节点会要求 %1。</translation>
+    </message>
+    <message>
+        <source>Find out what changes</source>
+        <translation>查明更改内容</translation>
+    </message>
+    <message>
+        <source>One administrator runs &quot;install --check&quot; with the new zip. If it names a password, a certificate, a database, an address or a port, these steps can lose events or data. Then create the bundles again, with a zip of the last set.</source>
+        <translation>由一名管理员用新的 zip 运行 &quot;install --check&quot;。如果其中提到密码、证书、数据库、地址或端口，这些步骤可能丢失事件或数据。此时请用上一组中的一个 zip 重新创建节点包。</translation>
+    </message>
+    <message>
+        <source>The pause begins.</source>
+        <translation>暂停开始。</translation>
+    </message>
+    <message>
+        <source>The pause ends.</source>
+        <translation>暂停结束。</translation>
+    </message>
+    <message>
+        <source>Reason: %1</source>
+        <translation>原因：%1</translation>
+    </message>
+    <message>
+        <source>This is no node bundle. Choose one of the zips that the nodes last got</source>
+        <translation>这不是节点包。请选择节点最近收到的一个 zip</translation>
+    </message>
+    <message>
+        <source>This is a bundle of another cluster. Choose one of the zips that the nodes last got</source>
+        <translation>这是另一个集群的节点包。请选择节点最近收到的一个 zip</translation>
+    </message>
+    <message>
+        <source>This bundle fits no node of the plan. Choose that of another node</source>
+        <translation>此节点包与方案中的任何节点都不符。请选择另一个节点的节点包</translation>
+    </message>
+    <message>
+        <source>Running nodes lose events once their password changes on the server. Check the password. To change it in the pause, deploy on a terminal or in the window, and without a new node</source>
+        <translation>一旦服务器上的密码更改，运行中的节点就会丢失事件。请检查密码。若要在暂停期间更改，请在终端或窗口中部署，且不要添加新节点</translation>
+    </message>
+    <message>
+        <source>&amp;Test and continue</source>
+        <translation>测试并继续(&amp;T)</translation>
+    </message>
+    <message>
+        <source>No</source>
+        <translation>否</translation>
     </message>
 </context>
 <context>
@@ -14746,6 +14854,49 @@ before: %2</source>
     <message>
         <source>What will have to be done</source>
         <translation>届时需要做什么</translation>
+    </message>
+</context>
+<context>
+    <name>das::CostView</name>
+    <message>
+        <source>The whole cluster pauses</source>
+        <translation>整个集群将暂停</translation>
+    </message>
+    <message>
+        <source>No server restarts</source>
+        <translation>没有服务器需要重启</translation>
+    </message>
+    <message>
+        <source>Restart: %1</source>
+        <translation>重启：%1</translation>
+    </message>
+    <message>
+        <source>Other costs are not known</source>
+        <translation>其他代价未知</translation>
+    </message>
+    <message>
+        <source>The publishers must pause</source>
+        <translation>发布端必须暂停</translation>
+    </message>
+    <message>
+        <source>Data must be copied</source>
+        <translation>必须复制数据</translation>
+    </message>
+    <message>
+        <source>The publishers need the new certificate</source>
+        <translation>发布端需要新证书</translation>
+    </message>
+    <message>
+        <source>The firewall&apos;s rules change</source>
+        <translation>防火墙规则将更改</translation>
+    </message>
+    <message>
+        <source>What it costs</source>
+        <translation>代价</translation>
+    </message>
+    <message>
+        <source>Reason or ticket</source>
+        <translation>原因或工单</translation>
     </message>
 </context>
 <context>
@@ -16605,6 +16756,18 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Enter the cluster password</source>
         <translation>请输入集群密码</translation>
     </message>
+    <message>
+        <source>A zip of the last set</source>
+        <translation>上一组中的一个 zip</translation>
+    </message>
+    <message>
+        <source>Any zip that a node has last got shows what changes. Without one, the steps are those of an unknown change.</source>
+        <translation>节点最近收到的任意一个 zip 都能显示更改内容。如果没有，则按未知更改的步骤操作。</translation>
+    </message>
+    <message>
+        <source>Choose a zip of the last set</source>
+        <translation>选择上一组中的一个 zip</translation>
+    </message>
 </context>
 <context>
     <name>das::NodeActions</name>
@@ -17735,15 +17898,16 @@ If the databases are on several servers, add connections under &quot;More option
         <source>Drawing</source>
         <translation>拓扑图</translation>
     </message>
-    <message>
-        <source>Summary</source>
-        <translation>摘要</translation>
-    </message>
     <message numerus="yes">
         <source>%n changed files</source>
         <translation>
             <numerusform>%n 个已更改的文件</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Change</source>
+        <comment>noun</comment>
+        <translation>更改</translation>
     </message>
 </context>
 <context>

@@ -120,6 +120,7 @@ add_library(das_wizard_setup STATIC
     setup/databases/sqlview.cpp
     setup/deploy/bundlestarget.cpp
     setup/deploy/causelist.cpp
+    setup/deploy/costview.cpp
     setup/deploy/deploypage.cpp
     setup/deploy/deploypanel.cpp
     setup/deploy/deployrisks.cpp

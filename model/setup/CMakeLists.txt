@@ -10,7 +10,7 @@ das_add_model_library(records
     noderecord.cpp
     previoushome.cpp
 )
-target_link_libraries(das_records PUBLIC das_support das_plan das_pack das_profile)
+target_link_libraries(das_records PUBLIC das_support das_document das_plan das_pack das_profile)
 
 das_add_model_library(change
     adminpassword.cpp
@@ -111,6 +111,7 @@ target_link_libraries(das_prerequisites PUBLIC das_plan das_profile das_drawing 
 
 das_add_model_library(output
     bundle.cpp
+    changedrawing.cpp
     clientsteps.cpp
     clusterchange.cpp
     clusterfiles.cpp
@@ -159,6 +160,7 @@ target_link_libraries(das_script
 
 das_add_model_library(review
     bundlereview.cpp
+    earlierbundles.cpp
     clones.cpp
     deploymenthistory.cpp
     nodeprogress.cpp

@@ -416,6 +416,9 @@ read_arguments() { # ARGUMENT...
         --accept:value)
             require_command "$1" "install undo start"
             accepted="$accepted $2"
+            if [ "$2" = remove-cluster ]; then
+                accepted="$accepted removal" # das-setup has that name for this refusal.
+            fi
             shift
             ;;
         --check:*)

@@ -248,7 +248,9 @@ void TestHelp::unknown_risk_is_refused()
     QCOMPARE(run.out + run.err,
              "--accept: unknown risk keychange; use registry-loss, root, "
              "other-cluster, other-node, key-change, data-left-behind, older-driver, "
-             "shared-driver, remove-cluster, failed-test, event-loss\n");
+             "shared-driver, failed-test, event-loss, purging, password-change, service-password, "
+             "cluster-password, driver-change, time-zone, edited-file, remove-cluster, "
+             "repository-change\n");
 }
 
 void TestHelp::man_page_lists_every_command()

@@ -172,7 +172,7 @@ void WizardDriver::showTabOf(const QWidget &widget)
     auto *tabs = m_wizard.findChild<ReviewTabs *>();
     if (tabs == nullptr || !tabs->isVisible() || widget.isVisible())
         return;
-    for (const ReviewTab tab : {ReviewTab::Summary, ReviewTab::Missing, ReviewTab::Drawing,
+    for (const ReviewTab tab : {ReviewTab::Change, ReviewTab::Missing, ReviewTab::Drawing,
                                 ReviewTab::Folders, ReviewTab::Details, ReviewTab::Files}) {
         if (tabs->content(tab)->isAncestorOf(&widget))
             tabs->choose(tab);

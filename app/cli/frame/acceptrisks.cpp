@@ -27,9 +27,10 @@ CommandOption acceptOption(std::span<const Risk> risks)
 
 bool rejectUnknownRiskNames(CommandContext &context)
 {
-    const QStringList knownNames = riskNames(kAllRisks);
     for (const QString &name : context.optionValues(u"--accept"_s)) {
-        if (!knownNames.contains(name)) {
+        if (!riskNamed(name)) {
+            QStringList knownNames = riskNames(kDeploymentRisks) + riskNames(kUndoRisks);
+            knownNames.removeDuplicates();
             context.reportError(ExitUsage, {Text::tr("--accept: unknown risk %1; use %2")
                                                 .arg(name, knownNames.join(u", "_s))});
             return true;
@@ -38,12 +39,22 @@ bool rejectUnknownRiskNames(CommandContext &context)
     return false;
 }
 
+QList<Risk> acceptedRisks(const CommandContext &context)
+{
+    QList<Risk> risks;
+    for (const QString &name : context.optionValues(u"--accept"_s)) {
+        if (const std::optional<Risk> risk = riskNamed(name))
+            risks.append(*risk);
+    }
+    return risks;
+}
+
 bool acceptRisks(const QList<Risk> &risks, CommandContext &context)
 {
     QStringList missingOptions;
     for (const Risk risk : risks) {
         const RiskTexts texts = riskTexts(risk);
-        if (context.optionValues(u"--accept"_s).contains(texts.name))
+        if (acceptedRisks(context).contains(risk))
             continue;
         context.printMessage(texts.explanation);
         if (!missingOptions.isEmpty() || !context.askYesNo(texts.question))

@@ -13,6 +13,9 @@ CommandOption acceptOption(std::span<const Risk> risks);
 /// Reports a usage error and returns true if --accept was given a name that no risk has.
 bool rejectUnknownRiskNames(CommandContext &context);
 
+/// Returns the risks that --accept names.
+QList<Risk> acceptedRisks(const CommandContext &context);
+
 /// Returns true if the user accepts each of `risks`, with --accept or by answering a question.
 /// Otherwise, prints the option that is missing, and sets the exit code to ExitUsage.
 bool acceptRisks(const QList<Risk> &risks, CommandContext &context);

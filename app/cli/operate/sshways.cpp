@@ -126,6 +126,7 @@ QJsonObject deploymentToJson(const PastDeployment &deployment)
     return {{u"time"_s, deployment.time.toString(Qt::ISODate)},
             {u"user"_s, deployment.author},
             {u"nodes"_s, QJsonArray::fromStringList(deployment.backups.keys())},
+            {u"reason"_s, deployment.reason},
             {u"hasBackups"_s, deployment.hasBackups},
             {u"settings"_s, settings}};
 }

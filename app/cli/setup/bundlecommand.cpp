@@ -48,9 +48,17 @@ void printBundleReview(const BundleReview &bundles, QStringList &printedLines,
     printedLines += lines;
 }
 
-/// Prints the paths of the bundles in `folder`, and what is left to do. `wasPlanUsedBefore` is true
-/// if the plan had an output before.
-void printCreatedBundles(const BundleResult &result, const QString &folder, bool wasPlanUsedBefore,
+void printSteps(const ClusterPlan &plan, const RemainingWork &work, const CommandContext &context)
+{
+    for (const QString &line : describeHandover(plan, work))
+        context.printMessage(line);
+    if (work.change.isUnknown)
+        context.printMessage(Text::tr(
+            "To name the change and its steps, pass any zip of the last set with --previous."));
+}
+
+/// Prints the paths of the bundles in `folder`, and what is left to do.
+void printCreatedBundles(const BundleResult &result, const QString &folder,
                          const CommandContext &context)
 {
     const DeploymentInput &input = result.input;
@@ -64,15 +72,8 @@ void printCreatedBundles(const BundleResult &result, const QString &folder, bool
              : Text::tr("The bundles were created. Open this page in a browser to continue: %1"))
             .arg(QDir(folder).filePath(u"cluster/"_s + kRunbookFileName)));
     if (const RemainingWork work = remainingWork(*input.profile, input.plan, result.details);
-        !work.isNewCluster()) {
-        for (const QString &line : describeHandover(input.plan, work))
-            context.printMessage(line);
-    } else if (wasPlanUsedBefore && !result.review.review.earlierBundles) {
-        context.printMessage(
-            Text::tr("%1 had no earlier bundles of this plan, so nothing was compared. To name a "
-                     "change and its steps, use the folder of the last set.")
-                .arg(folder));
-    }
+        !work.isNewCluster())
+        printSteps(input.plan, work, context);
     printOpenRows(readiness, context);
 }
 
@@ -125,8 +126,7 @@ void previewBundles(const DeploymentInput &input, const PackInspectionResults &p
     readiness.expectRefusals(review->review.changedPasswordNames);
     const RemainingWork work =
         remainingWork(*input.profile, input.plan, review->runbookDetails(readiness, false));
-    for (const QString &line : describeHandover(input.plan, work))
-        context.printMessage(line);
+    printSteps(input.plan, work, context);
     if (review->review.hasRefusedNodes())
         context.exitCode = ExitUsage;
 }
@@ -140,7 +140,8 @@ void runBundle(CommandContext &context)
         loadPlanToWrite(PlanUse::Bundles, bundleBaselines, context);
     if (!plan)
         return;
-    const DeploymentInput &input = plan->input;
+    DeploymentInput input = plan->input;
+    input.previousZip = context.text(u"--previous"_s);
     const std::optional<PackInspectionResults> packs =
         inspectBaselines(bundleBaselines(input), input, context, plan->files);
     if (!packs)
@@ -158,10 +159,9 @@ void runBundle(CommandContext &context)
         return;
     }
     context.printWrittenPaths(result->paths);
-    recordPasswordsInPlanFile(generatedPasswordNames(input.plan), context);
+    recordInPlanFile(generatedPasswordNames(input.plan), true, context);
     replaceSavedPasswords(result->input, context);
-    printCreatedBundles(*result, context.text(u"--out"_s), input.plan.security.adminPasswordExists,
-                        context);
+    printCreatedBundles(*result, context.text(u"--out"_s), context);
 }
 
 } // namespace
@@ -182,6 +182,10 @@ Command bundleCommand()
           Completion::folder()},
          {u"--dry-run"_s, OptionKind::Flag,
           Text::tr("Shows the change and its steps, and creates nothing")},
+         {u"--previous"_s, OptionKind::Text,
+          Text::tr("Any zip of the last set, if the output folder does not have that set"),
+          u"ZIP"_s, Completion::file(u"zip"_s)},
+         reasonOption(),
          fetchJarsOption(),
          acceptOption(kExportRisks),
          secretsOption()},

@@ -75,13 +75,26 @@ void runDeploy(CommandContext &context)
 
 } // namespace
 
+CommandOption reasonOption()
+{
+    return {u"--reason"_s, OptionKind::Text,
+            Text::tr("Why the change is made, such as a ticket. The history keeps it"), u"TEXT"_s};
+}
+
 std::optional<WritablePlan> loadPlanToWrite(PlanUse use,
                                             QList<Baseline> (*baselinesOf)(const DeploymentInput &),
                                             CommandContext &context)
 {
+    const QString reason = context.text(u"--reason"_s).simplified();
+    if (reason.size() > kMaxReasonLength) {
+        context.reportError(
+            ExitUsage, {Text::tr("--reason: use at most %1 characters").arg(kMaxReasonLength)});
+        return std::nullopt;
+    }
     std::optional<DeploymentInput> input = loadSupportedPlan(context.planFile(), context);
     if (!input || !loadStoredSecrets(*input, context))
         return std::nullopt;
+    input->reason = reason;
     if (!context.hasFlag(u"--dry-run"_s))
         askAboutPlainHttp(*input, context);
     std::optional<PackInspectionResults> files = requireValidPlan(*input, use, context);
@@ -127,6 +140,7 @@ Command deployCommand()
                   "removed. With --local: deploys even if a server runs, or if edited values are "
                   "overwritten")},
         acceptOption(kDeploymentRisks),
+        reasonOption(),
         fetchJarsOption(),
         takeOverOption(),
         secretsOption()};

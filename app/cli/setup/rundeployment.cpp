@@ -147,7 +147,7 @@ bool confirm(const QString &question, CommandContext &context)
 
 RunCallbacks TerminalRun::callbacks(const DeploymentInput &input)
 {
-    return {
+    RunCallbacks callbacks{
         .requestPasswords =
             [this, &input](const PasswordRequest &passwords) {
                 return requestPasswords(passwords, input, m_style.isOffline, m_context);
@@ -159,13 +159,22 @@ RunCallbacks TerminalRun::callbacks(const DeploymentInput &input)
         .reportReview = [this](const Review &review) { printReview(review, m_context); },
         .acceptRisks = [this](const QList<Risk> &risks) { return acceptRisks(risks, m_context); },
         .confirmChanges =
-            [this](const Review &review) { return confirm(review.question(), m_context); },
+            [this](const Review &review) {
+                return confirm(review.question(acceptedRisks(m_context)), m_context);
+            },
         .acceptFailedTests =
             [this](const QStringList &tests) { return acceptFailedTests(tests, m_context); },
         .reportProgress = [this](const QList<NodeProgress> &nodes) { printProgress(nodes); },
         .reportPhase =
             [this](const QString &title) { m_waitReporter.setActivity(m_phase = title); },
         .stopRequest = [this] { return pollStopRequest(); }};
+    if (m_context.isInteractive())
+        callbacks.askInPause = [this](const QString &task, const QString &question) {
+            for (const QString &line : task.split(u'\n'))
+                m_context.printMessage(line);
+            return m_context.askYesNo(question);
+        };
+    return callbacks;
 }
 
 void TerminalRun::printProgress(const QList<NodeProgress> &nodes)
@@ -220,7 +229,7 @@ bool hasDeployedNodes(const DeploymentResult &result, DeploymentKind kind)
 void recordPasswordsOfRun(const DeploymentInput &input, const DeploymentResult &result,
                           const CommandContext &context)
 {
-    recordPasswordsInPlanFile(generatedPasswordNames(input.plan), context);
+    recordInPlanFile(generatedPasswordNames(input.plan), true, context);
     // A node whose files were restored has its previous passwords again.
     if (std::ranges::any_of(result.nodes, [](const NodeProgress &node) {
             return node.step >= DeploymentStep::Configured && node.step <= DeploymentStep::Joined;

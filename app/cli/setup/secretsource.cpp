@@ -196,7 +196,7 @@ Result<QString> obtainSharedPassword(const QString &name, const ClusterPlan &pla
 {
     if (isFirstPassword && selectsAllNodes(plan, context))
         return generateAndSavePassword(name, context).transform([&](const QString &password) {
-            recordPasswordsInPlanFile({name}, context);
+            recordInPlanFile({name}, false, context);
             return password;
         });
     if (const std::optional<QString> password = promptForPassword(name, context))
@@ -310,7 +310,7 @@ bool selectsAllNodes(const ClusterPlan &plan, const CommandContext &context)
         plan.nodes, [&context](const NodePlan &node) { return context.selectsNode(node.id); });
 }
 
-void recordPasswordsInPlanFile(const QStringList &names, const CommandContext &context)
+void recordInPlanFile(const QStringList &names, bool hasOutput, const CommandContext &context)
 {
     const QString file = context.planFile();
     ClusterPlan stored =
@@ -318,20 +318,29 @@ void recordPasswordsInPlanFile(const QStringList &names, const CommandContext &c
             .and_then([&file](const QByteArray &json) { return planFromJson(json, file); })
             .value_or(ClusterPlan());
     const ClusterPlan before = stored;
-    if (!recordPasswords(stored, names))
+    const auto record = [&names, hasOutput](ClusterPlan &plan) {
+        recordPasswords(plan, names);
+        plan.cluster.exists |= hasOutput && !plan.nodes.isEmpty();
+    };
+    record(stored);
+    if (stored == before)
         return;
-    const Result<> saved =
-        updatePlanFile(file, [&names](ClusterPlan &plan) { recordPasswords(plan, names); });
+    const Result<> saved = updatePlanFile(file, record);
     QStringList keys;
     if (stored.security.adminPasswordExists != before.security.adminPasswordExists)
         keys.append(u"security/adminLoginExists"_s);
     if (stored.security.clusterPasswordExists != before.security.clusterPasswordExists)
         keys.append(u"security/clusterLoginExists"_s);
+    const bool hasNewPassword = !keys.isEmpty();
+    if (stored.cluster.exists != before.cluster.exists)
+        keys.append(u"cluster/exists"_s);
     if (!saved)
-        context.printMessage(Text::tr("Set %1 in the plan, so that your colleagues get no second "
-                                      "password. The plan could not be saved: %2")
+        context.printMessage(Text::tr("Set %1 in the plan, so that your colleagues do not take the "
+                                      "cluster for a new one. "
+                                      "The plan could not be saved: %2")
                                  .arg(keys.join(u", "_s), saved.error().text()));
-    else if (!before.security.adminPasswordExists && !before.security.clusterPasswordExists)
+    else if (hasNewPassword && !before.security.adminPasswordExists &&
+             !before.security.clusterPasswordExists)
         context.printMessage(Text::tr("The plan now records which passwords exist. Give your "
                                       "colleagues this version, so that they get no second ones."));
 }

@@ -27,7 +27,8 @@ bool selectsAllNodes(const ClusterPlan &plan, const CommandContext &context);
 
 /// Applies recordPasswords() to the plan file. Call it once the passwords `names` have been
 /// generated or used. A failure is only printed.
-void recordPasswordsInPlanFile(const QStringList &names, const CommandContext &context);
+/// With `hasOutput`, the plan also records that its cluster exists.
+void recordInPlanFile(const QStringList &names, bool hasOutput, const CommandContext &context);
 
 /// Makes the generatedPasswordNames() of `input` the saved ones, if the user has
 /// passed them and others are saved for the plan. Those are kept with the date. Call it once the

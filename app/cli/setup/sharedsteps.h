@@ -41,4 +41,7 @@ bool namesPlanFile(const CommandContext &context);
 bool checkUndoOptions(const QStringList &furtherRunOptions, CommandContext &context);
 void undoInFolders(CommandContext &context);
 
+/// Returns the option --reason, which loadPlanToWrite() reads.
+CommandOption reasonOption();
+
 } // namespace das

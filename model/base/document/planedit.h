@@ -39,15 +39,11 @@ enum class EditVerb : quint8 {
     JavaOption,
 };
 
-/// Describes how a configuration change affects a server that is already running.
-enum class EditEffect : quint8 {
-    /// The server must be restarted to use the new value.
-    NeedsRestart,
-    /// The value matters only while the server starts, so a running server need not be restarted.
-    NextStart,
-    /// The server must be restarted. After the restart, it cannot rejoin the nodes that still run
-    /// with the old value, so the cluster splits in two.
-    SplitsCluster,
+/// Tells which running servers must restart so that a change takes effect.
+enum class RestartNeed : quint8 {
+    None, ///< The value matters only while a server starts.
+    ThisServer,
+    AllServersTogether, ///< Servers with the old and the new value must not meet.
 };
 
 /// Marks the edits that belong to a secret which a deployed node may keep.
@@ -81,7 +77,7 @@ struct EditOp {
     std::optional<QString> defaultValue;
     /// The untranslated explanation that the user sees next to the change.
     QString reason;
-    EditEffect effect = EditEffect::NeedsRestart;
+    RestartNeed restartNeed = RestartNeed::ThisServer;
     EditSubject subject = EditSubject::Other;
     /// For an optional setting, the value that the product pack has. It is an empty string if the
     /// pack lacks the entry. planRestore() uses it if no earlier value is known.

@@ -250,6 +250,7 @@ struct ClusterSettings {
     /// The folder of the JDK that runs the servers. If it is empty, each server uses the Java of
     /// the user who runs it.
     QString javaHome;
+    bool exists = false; ///< True once the plan has had its first bundles or deployment.
     QJsonObject unknownKeys;
 
     bool operator==(const ClusterSettings &) const = default;

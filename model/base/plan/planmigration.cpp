@@ -126,6 +126,19 @@ void allowPlainHttp(JsonNode &plan, PlanOrigin /*origin*/)
             {.kind = JsonNode::Kind::Bool, .boolean = true, .members = {}, .line = url->line});
 }
 
+/// Before format 3, only the generated password showed that a plan had been used.
+void markUsedPlanAsExisting(JsonNode &plan, PlanOrigin /*origin*/)
+{
+    JsonNode *security = findMemberValue(plan, u"security");
+    const JsonNode *hasPassword =
+        security == nullptr ? nullptr : findMemberValue(*security, u"adminLoginExists");
+    JsonNode *cluster = findMemberValue(plan, u"cluster");
+    if (hasPassword != nullptr && hasPassword->boolean && cluster != nullptr)
+        prependMember(
+            *cluster, u"exists"_s,
+            {.kind = JsonNode::Kind::Bool, .boolean = true, .members = {}, .line = cluster->line});
+}
+
 struct PlanMigration {
     int lastVersion; ///< The newest format that needs the migration.
     void (*apply)(JsonNode &plan, PlanOrigin origin);
@@ -138,6 +151,7 @@ constexpr PlanMigration kPlanMigrations[]{
     {.lastVersion = 2, .apply = renameMySqlEventStore},
     {.lastVersion = 2, .apply = writeOutMissingKeys},
     {.lastVersion = 2, .apply = allowPlainHttp},
+    {.lastVersion = 2, .apply = markUsedPlanAsExisting},
 };
 
 } // namespace

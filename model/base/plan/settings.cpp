@@ -572,6 +572,14 @@ constexpr Setting kClusterSettings[]{
      .meaning = "`true` says that the nodes already have [Secure "
                 "Vault](passwords.md#secure-vault). `import` sets it",
      .title = QT_TRANSLATE_NOOP("das", "Secure Vault")},
+    {.key = "exists"_L1,
+     .accessor = kStructMemberAccessor<&ClusterSettings::exists>,
+     .presence = OmittedIfDefault,
+     .scope = ThisComputer,
+     .meaning = "DAS Setup enters `true` after the first bundles or deployment. Later bundles then "
+                "have the steps of "
+                "[a change](later-changes.md#bundles-from-a-colleagues-plan). Remove the key if "
+                "you copy the plan for a new cluster"},
     {.key = "publicName"_L1,
      .accessor = kStructMemberAccessor<&ClusterSettings::loadBalancerHostName>,
      .presence = OmittedIfDefault,

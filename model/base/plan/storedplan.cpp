@@ -7,6 +7,9 @@
 #include <QRegularExpression>
 #include <QSet>
 
+#include <algorithm>
+#include <utility>
+
 namespace das {
 
 namespace {
@@ -119,6 +122,27 @@ void matchPresenceOfEntry(QList<Entry> &entries, const QList<Entry> &stored,
         entries.removeAt(index);
 }
 
+/// Gives the nodes of `plan` the names that they have in `other`, and returns those changes.
+QList<SettingChange> renameNodesAsIn(ClusterPlan &plan, const ClusterPlan &other)
+{
+    QList<SettingChange> changes;
+    for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
+        const NodePlan *same = findSameNode(other, plan.nodes.at(i));
+        if (same != nullptr && same->id != plan.nodes.at(i).id && !same->ip.isEmpty() &&
+            plan.node(same->id) == nullptr)
+            changes.append({.key = u"nodes/%1/id"_s.arg(same->endpoint()),
+                            .title = Text::tr("Node name"),
+                            .before = std::exchange(plan.nodes[i].id, same->id),
+                            .after = same->id});
+    }
+    return changes;
+}
+
+QString textOfUnsetValue(const QString &key)
+{
+    return key == "eventStore/keepDays"_L1 ? Text::tr("forever") : Text::tr("not set");
+}
+
 /// Converts the key of a SettingChange to a key of `plan`, in which a node has its index.
 QString planKeyOfChange(const ClusterPlan &plan, const QString &key)
 {
@@ -225,19 +249,42 @@ QString SettingChange::text() const
         return before.isEmpty()
                    ? Text::tr("New node: %1 (%2)").arg(key.section(u'/', 1), after)
                    : Text::tr("Removed node: %1 (%2)").arg(key.section(u'/', 1), before);
-    const QString unset =
-        key == "eventStore/keepDays"_L1 ? Text::tr("forever") : Text::tr("not set");
+    const QString unset = textOfUnsetValue(key);
     const auto shown = [&unset](const QString &value) { return value.isEmpty() ? unset : value; };
     return Text::tr("%1: %2 → %3").arg(title, shown(before), shown(after));
 }
 
-QList<SettingChange> changedSettings(const ClusterPlan &before, const ClusterPlan &after)
+QList<SettingChange> settingsOfNode(ClusterPlan plan, const NodePlan &node)
 {
+    plan.nodes = {node};
+    QList<SettingChange> settings;
+    for (const DisplayedValue &value : comparableValues(plan, plan)) {
+        // A node keeps its settings when it gets another name.
+        const QString key =
+            value.node.isEmpty() ? value.key : u"node/"_s + value.key.section(u'/', -1);
+        const QString text = value.text.isEmpty() ? textOfUnsetValue(key) : value.text;
+        if (text != textOfUnsetValue({}))
+            settings.append({.key = key, .title = value.title, .before = {}, .after = text});
+    }
+    return settings;
+}
+
+const NodePlan *findSameNode(const ClusterPlan &plan, const NodePlan &node)
+{
+    if (const NodePlan *named = plan.node(node.id))
+        return named;
+    const auto renamed = std::ranges::find(plan.nodes, node.endpoint(), &NodePlan::endpoint);
+    return renamed == plan.nodes.end() ? nullptr : &*renamed;
+}
+
+QList<SettingChange> changedSettings(const ClusterPlan &earlier, const ClusterPlan &after)
+{
+    ClusterPlan before = earlier;
+    QList<SettingChange> changes = renameNodesAsIn(before, after);
     const QList<DisplayedValue> previousValues = comparableValues(before, after);
     QHash<QString, QString> unmatchedTextByKey;
     for (const DisplayedValue &value : previousValues)
         unmatchedTextByKey.insert(value.key, value.text);
-    QList<SettingChange> changes;
     for (const DisplayedValue &value : comparableValues(after, before))
         changes.append({value.key, value.title, unmatchedTextByKey.take(value.key), value.text});
     for (const DisplayedValue &value : previousValues) {
@@ -248,8 +295,9 @@ QList<SettingChange> changedSettings(const ClusterPlan &before, const ClusterPla
     return changes;
 }
 
-ClusterPlan withSettingsOf(ClusterPlan plan, const ClusterPlan &stored, const QStringList &keys)
+ClusterPlan withSettingsOf(ClusterPlan plan, ClusterPlan stored, const QStringList &keys)
 {
+    const QList<SettingChange> newNames = renameNodesAsIn(stored, plan);
     for (const QString &key : keys) {
         const QString name = key.section(u'/', 1, 1);
         if (key.startsWith("nodes/"_L1))
@@ -261,6 +309,10 @@ ClusterPlan withSettingsOf(ClusterPlan plan, const ClusterPlan &stored, const QS
                                  name);
         if (const std::optional<PlanValue> value = valueAt(stored, planKeyOfChange(stored, key)))
             setValueAt(plan, planKeyOfChange(plan, key), value->value);
+    }
+    for (const SettingChange &name : newNames) {
+        if (keys.contains(name.key))
+            plan.nodes[indexOfEntry(plan.nodes, &NodePlan::id, name.after)].id = name.before;
     }
     if (plan.connections.isEmpty()) // A plan must have a connection.
         plan.connections = stored.connections;

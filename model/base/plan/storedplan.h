@@ -59,7 +59,8 @@ QString settingTitle(const Setting &setting);
 /// A setting whose value differs between two plans.
 struct SettingChange {
     /// The plan key, with the ID of a node in place of its index, such as "nodes/node1/heapSize".
-    /// The key of an added or removed node is "nodes/ID".
+    /// The key of an added or removed node is "nodes/ID", and that of a node's new name is
+    /// "nodes/ADDRESS:PORT/id".
     QString key;
     QString title;  ///< The translated name, such as "Database host".
     QString before; ///< The previous value for display, or an empty string if it was not set.
@@ -70,12 +71,19 @@ struct SettingChange {
     bool operator==(const SettingChange &) const = default;
 };
 
+/// Returns the settings of the cluster and of `node` that are set, each as a change from nothing.
+/// SettingChange::after is the text with which SettingChange::text() shows the value.
+QList<SettingChange> settingsOfNode(ClusterPlan plan, const NodePlan &node);
+
+/// Returns `node` as `plan` has it, even under another name, or else nullptr.
+const NodePlan *findSameNode(const ClusterPlan &plan, const NodePlan &node);
+
 /// Returns the settings that differ, in the order of the plan file. Settings that planToStore()
 /// removes do not count, and neither does the way in which an administrator signs in.
-QList<SettingChange> changedSettings(const ClusterPlan &before, const ClusterPlan &after);
+QList<SettingChange> changedSettings(const ClusterPlan &earlier, const ClusterPlan &after);
 
 /// Returns `plan` with the values that `stored` has for `keys`, which are keys of SettingChange.
 /// Nodes, connections and host names are added or removed as necessary. All other values stay.
-ClusterPlan withSettingsOf(ClusterPlan plan, const ClusterPlan &stored, const QStringList &keys);
+ClusterPlan withSettingsOf(ClusterPlan plan, ClusterPlan stored, const QStringList &keys);
 
 } // namespace das

@@ -36,6 +36,14 @@ struct EditRule {
     /// True if the configuration file may be missing from a product pack.
     bool isOptional = false;
 
+    // How a node's record has the value. See setup/change/nodesettings.h.
+
+    /// The name under which the record has the value as it is, or an empty string. It is the key in
+    /// the plan, unless there is a `settingLabel`.
+    QString settingName;
+    QString settingLabel;
+    QString risk; ///< The name of what a change risks; see setup/change/settingrisks.h.
+
     // The remaining members control how the value is read from an existing installation.
 
     /// True if the product ignores leading and trailing whitespace in the value.

@@ -22,8 +22,8 @@ constexpr std::array kEditVerbKeywords{
     Keyword{EditVerb::Set, "set"_L1}, Keyword{EditVerb::Uncomment, "uncomment"_L1},
     Keyword{EditVerb::Ensure, "ensure"_L1}, Keyword{EditVerb::SetChildren, "set-children"_L1},
     Keyword{EditVerb::JavaOption, "java-option"_L1}};
-constexpr std::array kEditEffectKeywords{Keyword{EditEffect::NextStart, "next-start"_L1},
-                                         Keyword{EditEffect::SplitsCluster, "splits-cluster"_L1}};
+constexpr std::array kRestartNeedKeywords{Keyword{RestartNeed::None, "none"_L1},
+                                          Keyword{RestartNeed::AllServersTogether, "together"_L1}};
 
 constexpr std::array kEditSubjectKeywords{
     Keyword{EditSubject::Key, "key"_L1}, Keyword{EditSubject::AdminPassword, "admin-password"_L1},
@@ -290,14 +290,19 @@ private:
         m_xml.checkAttributes(element, requiredAttributes,
                               kOptionalRuleAttributeNames +
                                   QStringList{u"after"_s, u"when"_s, u"for-each"_s, u"once"_s,
-                                              u"effect"_s, u"subject"_s, u"unset"_s});
+                                              u"restart"_s, u"subject"_s, u"unset"_s, u"setting"_s,
+                                              u"label"_s, u"risk"_s});
         EditRule edit = readCommonRuleAttributes(element);
         edit.op.verb = verb;
         edit.op.value = takesXmlFragment ? m_xml.readCdata(element) : element.attribute(u"value"_s);
         edit.op.precedingSiblingPath = element.attribute(u"after"_s);
         edit.op.insertsOnlyIfMissing = m_xml.readBoolAttribute(element, u"once"_s);
         edit.op.reason = element.attribute(u"why"_s);
-        edit.op.effect = readKeyword(element, u"effect"_s, kEditEffectKeywords);
+        if (element.hasAttribute(u"restart"_s))
+            edit.op.restartNeed = readKeyword(element, u"restart"_s, kRestartNeedKeywords);
+        edit.settingName = element.attribute(u"setting"_s);
+        edit.settingLabel = element.attribute(u"label"_s);
+        edit.risk = element.attribute(u"risk"_s);
         edit.op.subject = readKeyword(element, u"subject"_s, kEditSubjectKeywords);
         edit.op.unsetValue = optionalAttribute(element, u"unset"_s);
         if (edit.op.unsetValue)

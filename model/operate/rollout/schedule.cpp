@@ -16,14 +16,14 @@ bool isRestartOverdue(const NodeState &state)
     return state.openRestart != RestartNeed::None;
 }
 
-/// Lists, for display, the names of the changed files that have the given `effect` on the server.
+/// Lists, for display, the names of the changed files that need the restart `need`.
 /// Files with a new password are grouped, as in "password (master-datasources.xml), carbon.xml".
-QString describeFilesWithEffect(const PendingChanges &pending, EditEffect effect)
+QString describeFilesThatNeed(RestartNeed need, const PendingChanges &pending)
 {
     QStringList filesWithNewPassword;
     QStringList names;
     for (const PendingFileChange &file : pending.files) {
-        if (file.effect == effect)
+        if (file.restartNeed == need)
             (file.replacesPassword ? filesWithNewPassword : names)
                 .append(file.path.section(u'/', -1));
     }
@@ -34,9 +34,9 @@ QString describeFilesWithEffect(const PendingChanges &pending, EditEffect effect
 
 QString restartReason(const PendingChanges &pending)
 {
-    if (pending.hasEffect(EditEffect::NeedsRestart))
-        return Text::tr("restarts: %1")
-            .arg(describeFilesWithEffect(pending, EditEffect::NeedsRestart));
+    if (const QString files = describeFilesThatNeed(RestartNeed::ThisServer, pending);
+        !files.isEmpty())
+        return Text::tr("restarts: %1").arg(files);
     if (pending.changesIndexId())
         return Text::tr("restarts, because it gets its own index node ID");
     return pending.changesStartCommand()
@@ -66,14 +66,13 @@ NodesByAction groupNodesByAction(ScheduleBuilder &builder,
     for (const QString &node : builder.nodesInStartOrder()) {
         const NodeState &state = builder.nodeStateByName(node);
         const PendingChanges &pending = nodes.pending[node];
+        const RestartNeed need = std::max(pending.restartNeed(), state.openRestart);
         if (!builder.isRunning(node)) {
             nodes.nodesToStart.append(node);
-        } else if (pending.hasEffect(EditEffect::SplitsCluster) || pending.timeZoneChange ||
-                   state.openRestart == RestartNeed::AllServersTogether) {
+        } else if (need == RestartNeed::AllServersTogether) {
             nodes.nodesToRestart.append(node);
             nodes.splitsCluster = true;
-        } else if (pending.hasEffect(EditEffect::NeedsRestart) || pending.changesStartCommand() ||
-                   pending.changesIndexId() || isRestartOverdue(state)) {
+        } else if (need == RestartNeed::ThisServer) {
             nodes.nodesToRestart.append(node);
             nodes.replacesPassword =
                 nodes.replacesPassword ||
@@ -203,7 +202,7 @@ void describeNodesThatKeepRunning(ScheduleBuilder &builder, const NodesByAction 
     for (const QString &node : builder.nodesInStartOrder()) {
         if (nodes.nodesToStart.contains(node) || nodes.nodesToRestart.contains(node))
             continue;
-        const QString files = describeFilesWithEffect(nodes.pending[node], EditEffect::NextStart);
+        const QString files = describeFilesThatNeed(RestartNeed::None, nodes.pending[node]);
         builder.describeUntouchedServer(
             node, files.isEmpty()
                       ? Text::tr("keeps running unchanged")

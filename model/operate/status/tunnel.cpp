@@ -95,7 +95,7 @@ private:
     /// Returns why the process has ended without a connection.
     Status failure() const
     {
-        constexpr qsizetype kMaxReasonLength = 100;
+        constexpr qsizetype kMaxMessageLength = 100;
         const qsizetype marker = m_output.indexOf(kConnectingMarker);
         // A Bash that was built without network support looks for a file of that name.
         if (marker < 0 || m_output.indexOf("No such file", marker) >= 0)
@@ -103,7 +103,7 @@ private:
         const QString message = QString::fromUtf8(m_output.sliced(marker)).section(u'\n', 1, 1);
         if (message.isEmpty())
             return {Status::Failed, Text::tr("The connection has timed out")};
-        return {Status::Failed, oneLine(message.section(u": "_s, -1).left(kMaxReasonLength))};
+        return {Status::Failed, oneLine(message.section(u": "_s, -1).left(kMaxMessageLength))};
     }
 
     void end()

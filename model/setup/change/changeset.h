@@ -29,8 +29,7 @@ struct Change {
     QString after;       ///< The new value with passwords masked.
     QString reason;      ///< The translated explanation of why the change is needed.
     bool secret = false; ///< True if the edit writes a password.
-    /// The effect of this change on a running server, as the product profile declares it.
-    EditEffect effect = EditEffect::NeedsRestart;
+    RestartNeed restartNeed = RestartNeed::ThisServer; ///< As the product profile declares it.
     /// The edit without its value. Its location is empty if the change is not about one entry.
     EditOp edit = {};
     bool isWithdrawal = false; ///< True if the change takes `edit` back.

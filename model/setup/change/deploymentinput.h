@@ -22,6 +22,9 @@ struct DeploymentInput {
     /// The names of those `secrets` that the user wants to give to nodes that have another password
     /// already. The other ones are only remembered, and may be out of date.
     QStringList newPasswordNames = {};
+    QString reason = {}; ///< Why the change is made, such as a ticket. The history keeps it.
+    /// The path of a zip of the last set, which counts in place of those in the output folder.
+    QString previousZip = {};
 };
 
 } // namespace das

@@ -134,7 +134,7 @@ Result<FileEditor::PartlyEditedFile> FileEditor::applyEdit(PartlyEditedFile stat
                   displayedNewValue(op, *edits),
                   translateProfileText(op.reason),
                   op.secret,
-                  op.effect,
+                  op.restartNeed,
                   withoutValue(op)};
     if (const Result<QString> oldValue = currentValue(m_documentKind, state.source, op);
         oldValue && !oldValue->isEmpty())

@@ -30,60 +30,6 @@ using SettingKind = RecordedSetting::Kind;
 /// The value of a password that the files have only as an alias of Secure Vault.
 const QString kVaultValue = u"vault"_s;
 
-/// A setting whose value one edit of the product profile writes as it is.
-struct PlainSetting {
-    const char *name; ///< The key in the plan, unless the row has a label.
-    const char *editId;
-    RestartNeed restartNeed = RestartNeed::ThisServer;
-    QLatin1StringView risk = {};
-    const char *label = nullptr;
-};
-
-// Servers with different domains or membership schemes cannot form one cluster (facts: clustering,
-// members), and those with different time zones overwrite each other's sums (facts: time zones,
-// daily sums).
-constexpr PlainSetting kPlainSettings[]{
-    {.name = "cluster/enabled", .editId = "clustering.enable", .label = "Clustering"},
-    {"cluster/domain", "clustering.domain", RestartNeed::AllServersTogether},
-    {"cluster/membership", "clustering.scheme", RestartNeed::AllServersTogether},
-    {"cluster/failoverSeconds", "clustering.failover"},
-    {"cluster/timeZone", "launcher.timeZone", RestartNeed::AllServersTogether, kTimeZoneRisk},
-    {"cluster/publicName", "portal.hostName"},
-    {.name = "cluster/publicPort", .editId = "balancer.port", .label = "Port of the load balancer"},
-    {"cluster/taskServers", "tasks.serverCount", RestartNeed::None, {}, "Task servers"},
-    {"node/ip", "clustering.host"},
-    {"node/port", "clustering.port"},
-    {"node/portOffset", "server.offset"},
-    {.name = "node/offsetOption", .editId = "launcher.offset", .label = "Port offset"},
-    {"node/heapSize", "launcher.heapSize"},
-    {"node/hostName", "server.hostName"},
-    {"node/managementHostName", "server.managementHostName"},
-    {"registry/configPath", "registry.mount.config.target"},
-    {"eventStore/hbaseMaster", "hbaseDb.master", RestartNeed::None},
-    {"eventStore/hdfs", "hdfsFs.url"},
-    {"eventStore/dfsDataDir", "hdfsFs.dataDir"},
-    {"deploymentSync/kind", "sync.enabled"},
-    {"deploymentSync/user", "sync.user"},
-    {"deploymentSync/appendTenantId", "sync.appendTenantId", RestartNeed::ThisServer,
-     kRepositoryRisk},
-    {.name = "deploymentSync/commits", .editId = "sync.autoCommit", .label = "Automatic commits"},
-    {.name = "spark/master", .editId = "spark.master", .label = "Spark master"},
-    {"spark/masterCount", "spark.masterCount"},
-    {"spark/compressionCodec", "spark.compressionCodec"},
-    {"spark/symbolicLink", "spark.symbolicLink"},
-    {.name = "spark/timeZone", .editId = "spark.timeZone", .label = "Time zone of Spark"},
-    {"eventProcessor/persistence", "ha.persistence"},
-    {.name = "security/sparkPage",
-     .editId = "closed.sparkPage",
-     .label = "Page of Spark's application"},
-    {.name = "security/sparkRest", .editId = "closed.sparkRest", .label = "REST server of Spark"},
-    {.name = "security/hazelcastHttp",
-     .editId = "closed.hazelcastHttp",
-     .label = "HTTP interface of Hazelcast"},
-    {.name = "security/jmx", .editId = "closed.jmx", .label = "Remote JMX"},
-    {.name = "security/httpAddress", .editId = "closed.http", .label = "Address of the HTTP port"},
-};
-
 /// Returns the English name that a review has for the setting `planKey`. The keys of a node begin
 /// with "node/", and those of a connection with "connection/".
 QString labelOfPlanKey(const QString &planKey)
@@ -200,25 +146,32 @@ private:
     QString valueOf(const char *editId)
     {
         const EditRule *rule = findRule(editId);
-        if (rule == nullptr || (rule->feature == Feature::Clustering && !m_home.isClustered) ||
-            (rule->feature == Feature::HaMode && !m_home.isHaWorker) ||
-            (rule->feature == Feature::Synchronizer && !readSubversionAccount(m_files)))
+        return rule == nullptr ? QString() : valueOf(*rule);
+    }
+
+    QString valueOf(const EditRule &rule)
+    {
+        if ((rule.feature == Feature::Clustering && !m_home.isClustered) ||
+            (rule.feature == Feature::HaMode && !m_home.isHaWorker) ||
+            (rule.feature == Feature::Synchronizer && !readSubversionAccount(m_files)))
             return {};
-        return m_files.value(*rule, m_variables).text.trimmed();
+        return m_files.value(rule, m_variables).text.trimmed();
     }
 
     void addPlainSettings()
     {
         static const QMap<QString, QString> wordsForFlags{{u"true"_s, u"on"_s},
                                                           {u"false"_s, u"off"_s}};
-        for (const PlainSetting &row : kPlainSettings) {
-            const QString value = valueOf(row.editId);
-            add({.name = QString::fromLatin1(row.name),
+        for (const EditRule &rule : m_profile.settingRules) {
+            if (rule.settingName.isEmpty())
+                continue;
+            const QString value = valueOf(rule);
+            add({.name = rule.settingName,
                  .after = wordsForFlags.value(value, value),
-                 .label = QString::fromLatin1(row.label),
-                 .restartNeed = row.restartNeed,
-                 .risk = row.risk,
-                 .file = fileOf(row.editId)});
+                 .label = rule.settingLabel,
+                 .restartNeed = rule.op.restartNeed,
+                 .risk = rule.risk,
+                 .file = rule.path});
         }
     }
 

@@ -209,7 +209,7 @@ Change describeWithdrawal(const WithdrawnEdit &edit, const SourceText &before,
             displayedValue(after),
             Text::tr("The plan no longer has this setting"),
             op.secret,
-            op.effect,
+            op.restartNeed,
             withoutValue(op),
             true};
 }

@@ -15,6 +15,8 @@ constexpr qreal kMinimumCardWidth = 128;
 constexpr qreal kMaximumCardWidth = 460;
 /// The list of a range's numbers, and a value with its title, are wrapped at this width.
 constexpr qreal kPreferredCardWidth = 200;
+constexpr qreal kMinimumChangeWidth =
+    150; ///< The lines of a change are wrapped at the card's width.
 
 QString cardStatusText(const DiagramElementState &state)
 {
@@ -35,6 +37,31 @@ QString cardStatusText(const DiagramElementState &state)
         return state.reachable ? Text::tr("Error") : Text::tr("No response");
     }
     return {};
+}
+
+QString changeWord(CardChange change)
+{
+    switch (change) {
+    case CardChange::None:
+        break;
+    case CardChange::New:
+        return Text::tr("New");
+    case CardChange::Changed:
+        return Text::tr("Changed");
+    case CardChange::Removed:
+        return Text::tr("Removed");
+    }
+    return {};
+}
+
+/// Returns the name of `card`, with the word for its change.
+QList<TextRun> titleRuns(const Card &card)
+{
+    if (card.state.change == CardChange::None)
+        return {card.name};
+    return {card.name,
+            {.text = u" "_s},
+            {.text = changeWord(card.state.change), .colour = ColourRole::Busy, .bold = true}};
 }
 
 QString joinedByCommas(QStringList parts)
@@ -65,9 +92,11 @@ QList<Paragraph> cardParagraphs(const Card &card)
 {
     const DiagramElementState &state = card.state;
     const ColourRole colour = stateColour(state.mark);
-    QList<Paragraph> paragraphs = QList<Paragraph>{{{card.name}, state.mark}} + card.lines;
+    QList<Paragraph> paragraphs = QList<Paragraph>{{titleRuns(card), state.mark}} + card.lines;
     if (!card.foldedIds.isEmpty())
         paragraphs.last().runs.append({{u" "_s}, {foldedCountText(card), ColourRole::Busy}});
+    for (const QString &line : state.changeLines)
+        paragraphs.append(paragraph(line, ColourRole::Busy));
     if (card.isNode) {
         // The green mark alone says that a test has passed.
         const QString status = state.mark == State::Passed ? state.status : cardStatusText(state);
@@ -86,7 +115,7 @@ QStringList cardDetails(const Card &card)
     for (const Paragraph &line : card.lines)
         details.append(line.text());
     details.append(foldedCountText(card));
-    details += card.remarks;
+    details += card.state.changeLines + card.remarks;
     details.append(card.state.issue);
     std::ranges::transform(details, details.begin(), toDrawableText);
     details.removeAll(QString());
@@ -108,6 +137,11 @@ DiagramBox cardBox(const Card &card, const QSizeF &size)
             card.state.mark == State::Error ? ColourRole::ErrorTint : ColourRole::WarningTint;
         box.edge = stateColour(card.state.mark);
         box.edgeWidth = 1.5;
+    } else if (card.state.change != CardChange::None) {
+        box.fill = card.state.change == CardChange::Removed ? ColourRole::NeutralGroup
+                                                            : ColourRole::Canvas;
+        box.edge = ColourRole::Busy;
+        box.edgeWidth = 2;
     }
     return box;
 }
@@ -116,7 +150,9 @@ DiagramBox cardBox(const Card &card, const QSizeF &size)
 
 qreal cardWidth(const Card &card, const TextMeasure &measure)
 {
-    qreal textWidth = unwrappedWidth({{card.name}, State::NotChecked}, measure);
+    qreal textWidth = unwrappedWidth({titleRuns(card), State::NotChecked}, measure);
+    if (!card.state.changeLines.isEmpty())
+        textWidth = std::max(textWidth, kMinimumChangeWidth);
     for (qsizetype i = 0; i < card.lines.size(); ++i)
         textWidth = std::max(textWidth, card.isNode && i > 0
                                             ? widthOfValueLine(card.lines[i], measure)
@@ -143,8 +179,9 @@ TopologyDiagram layOutCard(const Card &card, qreal width, const TextMeasure &mea
 
 QString cardLabel(const Card &card)
 {
-    return toDrawableText(joinedByCommas(QStringList{card.name.text, cardStatusText(card.state)} +
-                                         card.state.failoverStates));
+    return toDrawableText(joinedByCommas(
+        QStringList{card.name.text, changeWord(card.state.change), cardStatusText(card.state)} +
+        card.state.failoverStates));
 }
 
 } // namespace das

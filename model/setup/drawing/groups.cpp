@@ -147,6 +147,16 @@ Card serviceCard(const TopologyService &service, const TopologyState &state,
     return card;
 }
 
+/// Returns the card of a service as the drawing of a change has it: without its test result, and
+/// without its address unless it is new.
+Card quietCard(Card card)
+{
+    card.state = {.change = card.state.change, .changeLines = card.state.changeLines};
+    if (card.state.change != CardChange::New)
+        card.lines.clear();
+    return card;
+}
+
 void addServiceGroups(ClusterGroups &groups, const ClusterPlan &plan, const ProductProfile *profile,
                       const TopologyState &state)
 {
@@ -156,13 +166,15 @@ void addServiceGroups(ClusterGroups &groups, const ClusterPlan &plan, const Prod
         const bool isOfEventStore = eventStoreIds.contains(service.boxId);
         // The row of the shared services has width to spare, and the drawing has no height to
         // spare.
-        if (isOfEventStore || service.addresses.size() > 1)
+        if (state.showsChange && card.state.mark < State::Warning)
+            card = quietCard(card);
+        else if (isOfEventStore || service.addresses.size() > 1)
             card.lines.append(paragraph(service.detail, ColourRole::Secondary));
         else if (!service.detail.isEmpty())
             card.lines.last().runs += {{u" "_s}, {service.detail, ColourRole::Secondary}};
         (isOfEventStore ? groups.eventStore : groups.sharedServices).cards.append(card);
     }
-    if (state.element(kEventStoreGroupId).mark != State::NotChecked)
+    if (state.element(kEventStoreGroupId).mark != State::NotChecked && !state.showsChange)
         groups.eventStore.caption = retentionCaption(plan);
     if (!plan.cluster.loadBalancerHostName.isEmpty())
         groups.loadBalancer = Card{.boxId = kLoadBalancerCardId,
@@ -228,7 +240,8 @@ ClusterGroups clusterGroups(const ClusterPlan &plan, const ProductProfile *profi
         portLabel({"thrift"_L1, "Thrift"_L1, Role::Receiver}, plan, ports, comparison);
     groups.dashboardPorts =
         portLabel({"https"_L1, "HTTPS"_L1, Role::Dashboard}, plan, ports, comparison);
-    groups.legend = legendRows(plan, comparison);
+    groups.legend =
+        state.showsChange ? legendOfChange(state.clusterChangeLines) : legendRows(plan, comparison);
     return groups;
 }
 

@@ -97,6 +97,16 @@ Paragraph nodeLegend(const ClusterPlan &plan, const QList<ComparedSetting> &sett
 
 } // namespace
 
+QList<LegendRow> legendOfChange(const QStringList &lines)
+{
+    Paragraph row;
+    for (const QString &line : lines)
+        addLegendItem(row, {{.text = line, .colour = ColourRole::Busy}});
+    if (lines.isEmpty())
+        return {};
+    return {{.title = Text::tr("Whole cluster"), .text = row}};
+}
+
 QList<LegendRow> legendRows(const ClusterPlan &plan, const PlanComparison &comparison)
 {
     QList<LegendRow> rows{{Text::tr("Databases"), databaseLegend(comparison)},

@@ -15,4 +15,7 @@ struct LegendRow {
 /// and the values that most nodes share. A row without values is left out.
 QList<LegendRow> legendRows(const ClusterPlan &plan, const PlanComparison &comparison);
 
+/// Returns the row with the `lines` of a change that belong to no card, if there are any.
+QList<LegendRow> legendOfChange(const QStringList &lines);
+
 } // namespace das

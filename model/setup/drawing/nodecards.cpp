@@ -58,11 +58,12 @@ public:
             .isNode = true};
         addRoles(result, node);
         for (const ComparedSetting &setting : m_comparison.nodeSettings) {
-            if (const ComparedValue &value = setting.values[index]; value.isDrawn)
+            if (const ComparedValue &value = setting.values[index];
+                value.isDrawn && (!state.showsChange || value.expectation))
                 result.lines.append({titledValueRuns(setting, value)});
         }
         if (m_plan.deploymentSync.kind == DeploymentSyncKind::Svn && !node.id.isEmpty() &&
-            m_plan.deploymentSync.autoCommitNodeId == node.id)
+            !state.showsChange && m_plan.deploymentSync.autoCommitNodeId == node.id)
             result.lines.append(paragraph(Text::tr("Commits to SVN"), ColourRole::Secondary));
         for (const Deviation &deviation : m_comparison.deviations) {
             if (!deviation.where.startsWith(where + u'/'))
@@ -196,6 +197,7 @@ QList<Card> foldEqualCards(const QList<Card> &cards, const QSet<QString> &unfold
         const bool needsAttention =
             card.state.mark == State::Running || card.state.mark >= State::Warning;
         const bool hasOwnCard = unfoldedIds.contains(card.boxId) ||
+                                card.state.change != CardChange::None ||
                                 (needsAttention && statesByFamily[familyKeys[i]].size() > 1);
         const QString key = hasOwnCard ? card.boxId : familyKeys[i] + stateKey(card.state);
         if (!cardsByKey.contains(key))
@@ -221,11 +223,19 @@ QMap<std::optional<Role>, QList<Card>> nodeCardsByRole(const ClusterPlan &plan,
     QMap<std::optional<Role>, QList<Card>> cardsByRole;
     for (qsizetype i = 0; i < plan.nodes.size(); ++i)
         cardsByRole[mainRole(plan, plan.nodes[i])].append(factory.card(i, state));
-    if (plan.nodes.size() > kMaxNodesWithoutFolding) {
+    if (plan.nodes.size() > kMaxNodesWithoutFolding || state.showsChange) {
         const QSet<QString> ownCardIds = unfoldedIds + nodesOutsideAddressRuns(plan);
         for (QList<Card> &cards : cardsByRole)
             cards = foldEqualCards(cards, ownCardIds);
     }
+    for (const NodePlan &node : state.removedNodes)
+        cardsByRole[mainRole(plan, node)].append(
+            {.boxId = u"removed:"_s + node.id,
+             .where = u"nodes"_s,
+             .name = {.text = node.id, .colour = ColourRole::Secondary, .bold = true},
+             .lines = {paragraph(node.ip, ColourRole::Secondary)},
+             .state = {.change = CardChange::Removed},
+             .isNode = true});
     return cardsByRole;
 }
 

@@ -46,7 +46,8 @@ public:
     {
         placeMainGroups();
         addEventFlow();
-        addUsers();
+        if (!m_state.showsChange || m_groups.loadBalancer)
+            addUsers();
         const qreal width = std::max(std::min(kPreferredBottomRowWidth, m_availableWidth),
                                      m_diagram.bounds.width());
         for (const CardGroup *group : {&m_groups.nodesWithoutRole, &m_groups.sharedServices}) {
@@ -97,13 +98,15 @@ private:
         qreal centreWidth = std::floor(std::min(
             room, std::max({isStoreNarrow ? kCentreColumnWidth * 0.8 : kCentreColumnWidth,
                             widthInOneRow(m_groups.analyzers), widthInOneRow(m_groups.indexers)})));
-        // Two columns are kept even if they must scroll, unless their cards are very wide.
+        // Two columns are kept even if they must scroll, unless their cards are very wide. A
+        // change must stay in sight.
         for (const CardGroup *group :
              {&m_groups.analyzers, &m_groups.eventStore, &m_groups.indexers}) {
             const qreal twoColumns = groupWidth(*group, 2, m_measure);
-            centreWidth = std::max(centreWidth, twoColumns <= kCentreColumnWidth
-                                                    ? twoColumns
-                                                    : groupWidth(*group, 1, m_measure));
+            centreWidth =
+                std::max(centreWidth, twoColumns <= kCentreColumnWidth && !m_state.showsChange
+                                          ? twoColumns
+                                          : groupWidth(*group, 1, m_measure));
         }
 
         const qreal centreX = receiversWidth + kColumnGap;
@@ -122,11 +125,13 @@ private:
     {
         const qreal x = m_store.center().x();
         const State indexingMark = m_state.element(kStoreToIndexerArrowId).mark;
-        if (!m_receivers.isNull()) {
+        if (!m_receivers.isNull() && !m_state.showsChange) {
             const QLineF line = addClientArrow(kPublisherToReceiverArrowId, m_groups.eventPorts,
                                                m_receivers, Qt::TopEdge);
             addClient(u"client:publishers"_s, Text::tr("Publishers"),
                       line.p1() - QPointF(0, kClientBoxHeight));
+        }
+        if (!m_receivers.isNull()) {
             // Receivers with other roles read from the event store too.
             const bool readsStore =
                 std::ranges::any_of(m_plan.nodesWith(Role::Receiver), [](const NodePlan &node) {
@@ -269,6 +274,7 @@ QString describeGroups(const ClusterGroups &groups)
             QStringList facts{cardLabel(card)};
             for (const Paragraph &line : card.lines)
                 facts.append(line.text());
+            facts += card.state.changeLines;
             facts.removeAll(QString());
             parts.append(facts.join(", "_L1));
         }

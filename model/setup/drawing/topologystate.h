@@ -11,6 +11,9 @@
 
 namespace das {
 
+/// What a change of the cluster does to a node or a service.
+enum class CardChange : quint8 { None, New, Changed, Removed };
+
 /// The status that the cluster diagram shows for one node, service, ZooKeeper server or arrow.
 struct DiagramElementState {
     State mark = State::None;
@@ -22,6 +25,8 @@ struct DiagramElementState {
     bool reachable = true;           ///< False if a connection test got no response.
     QString product = {};            ///< The name that a service has reported, such as "MariaDB".
     QString version = {}; ///< The version that a service has reported, such as "10.11.19".
+    CardChange change = CardChange::None;
+    QStringList changeLines = {}; ///< Lines such as "Database host: db1 → db2".
 
     bool operator==(const DiagramElementState &) const = default;
 };
@@ -34,6 +39,10 @@ struct TopologyState {
     int errorCount = 0;
     int warningCount = 0;
     int hintCount = 0;
+    /// True if the drawing shows a change. It then leaves out the details of all that stays.
+    bool showsChange = false;
+    QList<NodePlan> removedNodes = {};
+    QStringList clusterChangeLines = {}; ///< The changes that belong to no card.
 
     DiagramElementState element(const QString &id) const { return elements.value(id); }
     bool operator==(const TopologyState &) const = default;

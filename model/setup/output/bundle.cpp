@@ -72,10 +72,14 @@ Result<QStringList> stageAndPlaceBundles(const DeploymentInput &input, const QSt
         return std::unexpected(paths.error());
 
     QList<ChangeSet> changesOfNodes;
-    const BundleStamp stamp = newBundleStamp();
+    BundleStamp stamp = newBundleStamp();
     if (details.changes.isEmpty())
         details.changes.append(changeOfPlanAlone(input.plan));
-    details.changes.last().id = stamp.deployment;
+    ClusterChange &change = details.changes.last();
+    change.id = stamp.deployment;
+    if (!input.reason.isEmpty()) // Bundles that repeat a set keep its reason.
+        change.reason = input.reason;
+    stamp.reason = change.reason;
     const NodeBundles bundles(*input.profile, input.plan, details.changes, details.readiness);
     const auto writeBundle = [&](int index, const ChangeSet &changes) {
         changesOfNodes.append(withoutFiles(changes));

@@ -30,7 +30,8 @@ constexpr std::array kSavedLists{
     SavedList{"writtenFiles"_L1, &ClusterChange::writtenFiles},
     SavedList{"removedFiles"_L1, &ClusterChange::removedFiles},
     SavedList{"changedPasswords"_L1, &ClusterChange::changedPasswordNames},
-    SavedList{"confirmedRisks"_L1, &ClusterChange::confirmedRisks}};
+    SavedList{"confirmedRisks"_L1, &ClusterChange::confirmedRisks},
+    SavedList{"risksOnNodes"_L1, &ClusterChange::risksOnNodes}};
 
 QStringList describeJars(const QStringList &fileNames, const QString &text)
 {
@@ -57,6 +58,8 @@ QStringList ClusterChange::describe() const
         return {Text::tr("This entry cannot be read, so its change and its steps are unknown.")};
     if (isFirstInstallation())
         return {};
+    if (isUnknown)
+        return {Text::tr("The last set of bundles was not known, so any setting may change.")};
     QStringList lines;
     for (SettingChange setting :
          earlierPlan ? changedSettings(*earlierPlan, plan) : QList<SettingChange>()) {
@@ -91,14 +94,6 @@ ClusterChange changeOfPlanAlone(const ClusterPlan &plan)
     return change;
 }
 
-const NodePlan *findSameNode(const ClusterPlan &plan, const NodePlan &node)
-{
-    if (const NodePlan *named = plan.node(node.id))
-        return named;
-    const auto renamed = std::ranges::find(plan.nodes, node.endpoint(), &NodePlan::endpoint);
-    return renamed == plan.nodes.end() ? nullptr : &*renamed;
-}
-
 QString describePasswordChange(const QString &name)
 {
     if (name == kAdminPasswordName)
@@ -128,6 +123,10 @@ QJsonObject changesToJson(const QList<ClusterChange> &changes)
                           {u"changesKey"_s, change.changesKey},
                           {u"keepsCertificate"_s, change.keepsCertificate},
                           {u"keepsSigningKey"_s, change.keepsSigningKey}};
+        if (!change.reason.isEmpty())
+            entry.insert(u"reason"_s, change.reason);
+        if (change.isUnknown)
+            entry.insert(u"isUnknown"_s, true);
         if (change.earlierPlan)
             entry.insert(u"earlierPlan"_s, QString::fromUtf8(planToJson(*change.earlierPlan)));
         for (const auto &[key, member] : kSavedLists)
@@ -164,7 +163,9 @@ QList<ClusterChange> changesFromJson(const QByteArray &json)
             .changesTimeZone = entry[u"changesTimeZone"_s].toBool(),
             .changesKey = entry[u"changesKey"_s].toBool(),
             .keepsCertificate = entry[u"keepsCertificate"_s].toBool(),
-            .keepsSigningKey = entry[u"keepsSigningKey"_s].toBool()};
+            .keepsSigningKey = entry[u"keepsSigningKey"_s].toBool(),
+            .reason = oneLine(entry[u"reason"_s].toString()),
+            .isUnknown = entry[u"isUnknown"_s].toBool()};
         for (const auto &[key, member] : kSavedLists)
             change.*member = entry[key].toVariant().toStringList();
         changes.append(change);

@@ -5,7 +5,7 @@
 /// result, the runbook, UPDATE.txt and the history all name a change from this value. It is saved
 /// with the written files, so that its steps stay known after later changes.
 
-#include "base/plan/clusterplan.h"
+#include "base/plan/storedplan.h"
 
 #include <QDateTime>
 #include <QJsonObject>
@@ -45,6 +45,12 @@ struct ClusterChange {
     QStringList confirmedRisks =
         {}; ///< The English text of each risk that the sender has accepted.
 
+    /// The names that the installed nodes are expected to ask for with --accept.
+    QStringList risksOnNodes = {};
+    QString reason = {}; ///< See DeploymentInput::reason.
+    /// True if the cluster exists, but nothing is known about the files that its nodes have.
+    bool isUnknown = false;
+
     /// The saved form of an entry that cannot be read. Only `id` is known of it. It stays in the
     /// list as it is, because another version of DAS Setup may be able to read it.
     std::optional<QJsonValue> unreadableEntry = {};
@@ -65,9 +71,6 @@ struct ClusterChange {
 /// Returns the change that follows from `plan` alone: its imported nodes change, and the others are
 /// new.
 ClusterChange changeOfPlanAlone(const ClusterPlan &plan);
-
-/// Returns `node` as `plan` has it, even under another name, or else nullptr.
-const NodePlan *findSameNode(const ClusterPlan &plan, const NodePlan &node);
 
 /// Returns a translated sentence that says that the password `name` changes.
 QString describePasswordChange(const QString &name);

@@ -180,6 +180,13 @@ HandoverStep routineStep(const QString &title, const QString &task, const QStrin
         .section = u"restart"_s, .title = title, .task = task, .nodes = nodes, .isRoutine = true};
 }
 
+HandoverStep stepInPause(const QString &title, const QString &task)
+{
+    HandoverStep step = routineStep(title, task);
+    step.isInPause = true;
+    return step;
+}
+
 HandoverStep stepThatPausesPublishers(const Pause &pause)
 {
     return {
@@ -193,20 +200,35 @@ HandoverStep stepThatPausesPublishers(const Pause &pause)
                  : Text::tr("The copy can take longer than those queues last."))};
 }
 
+QString taskOfInstallation(const ClusterChange &change)
+{
+    QStringList sentences{
+        change.changedNodes.isEmpty()
+            ? Text::tr("UPDATE.txt in each zip has the commands. This change needs no restart.")
+            : Text::tr("The servers keep running. UPDATE.txt in each zip has the commands for this "
+                       "step and for the restart.")};
+    for (const NodePlan &node :
+         change.earlierPlan ? change.earlierPlan->nodes : QList<NodePlan>()) {
+        if (const NodePlan *same = findSameNode(change.plan, node);
+            same != nullptr && same->id != node.id)
+            sentences.append(
+                Text::tr("%1.zip goes to the folder of %2, whose service keeps its name.")
+                    .arg(same->id, oneLine(node.id)));
+    }
+    if (!change.risksOnNodes.isEmpty())
+        sentences.append(Text::tr("The nodes ask for %1.")
+                             .arg(u"--accept "_s + change.risksOnNodes.join(u" --accept "_s)));
+    return sentences.join(u' ');
+}
+
 /// Returns the step that brings the change to the installed nodes, if they need one.
 QList<HandoverStep> stepsForChangedFiles(const ClusterPlan &plan, const RemainingWork &work)
 {
     const ClusterChange &change = work.change;
     QList<HandoverStep> steps;
     if (work.delivery == Delivery::Bundle && !work.isNewCluster())
-        steps.append(routineStep(
-            Text::tr("Install each zip on its node"),
-            change.changedNodes.isEmpty()
-                ? Text::tr("UPDATE.txt in each zip has the commands. This change needs no restart.")
-                : Text::tr(
-                      "The servers keep running. UPDATE.txt in each zip has the commands for this "
-                      "step and for the restart."),
-            change.installedNodes));
+        steps.append(routineStep(Text::tr("Install each zip on its node"),
+                                 taskOfInstallation(change), change.installedNodes));
     if (work.delivery == Delivery::Folder && !change.changedNodes.isEmpty()) {
         QString task = Text::tr("UPDATE.txt has the commands for the restart.");
         if (!homesElsewhere(plan, change.changedNodes, work.delivery).isEmpty())
@@ -224,6 +246,13 @@ QList<HandoverStep> stepsBeforeRestart(const ClusterPlan &plan, const RemainingW
     const ClusterChange &change = work.change;
     const bool hasReceivers = !plan.nodesWith(Role::Receiver).isEmpty();
     QList<HandoverStep> steps;
+    if (change.isUnknown)
+        steps.append(
+            routineStep(Text::tr("Find out what changes"),
+                        Text::tr("One administrator runs \"install --check\" with the new zip. If "
+                                 "it names a password, a certificate, a database, an address or a "
+                                 "port, these steps can lose events or data. Then create the "
+                                 "bundles again, with a zip of the last set.")));
     if (hasReceivers && change.needsImportByClients())
         steps.append(
             {u"clients"_s, Text::tr("Owners of the publishers"),
@@ -249,7 +278,7 @@ QList<HandoverStep> stepsBeforeRestart(const ClusterPlan &plan, const RemainingW
         steps.append(stepThatPausesPublishers(work.pause));
     if (hasReceivers && work.needsFullStop)
         steps.append(
-            routineStep(Text::tr("Close the event ports of all receivers"),
+            stepInPause(Text::tr("Close the event ports of all receivers"),
                         plan.nodesWith(Role::Receiver).size() == 1
                             ? Text::tr("Otherwise events are lost while the servers start.")
                             : Text::tr("Close those of %1 a minute after the others. With open "
@@ -282,7 +311,7 @@ QList<HandoverStep> stepsForRestart(const ClusterPlan &plan, const RemainingWork
         return {routineStep(
             Text::tr("Restart %1").arg(joinNamesUpTo(change.changedNodes, kMaxNodesInTitle)),
             Text::tr("The other nodes keep running."))};
-    HandoverStep stop = routineStep(
+    HandoverStep stop = stepInPause(
         Text::tr("Stop all nodes"),
         Text::tr("The cluster pauses for some minutes. It loses the counts of the last minute, the "
                  "state of execution plans, and the events that exceed a publisher's queue."));
@@ -290,7 +319,7 @@ QList<HandoverStep> stepsForRestart(const ClusterPlan &plan, const RemainingWork
         stop.task.prepend(Text::tr("Nodes in two time zones would spoil the daily sums.") + u' ');
         stop.isRoutine = false;
     }
-    HandoverStep start = routineStep(Text::tr("Start all nodes"),
+    HandoverStep start = stepInPause(Text::tr("Start all nodes"),
                                      plan.nodes.size() == 1
                                          ? Text::tr("Wait until the start has ended.")
                                          : Text::tr("%1 starts first. No node waits for the end of "
@@ -317,7 +346,7 @@ QList<HandoverStep> stepsAfterRestart(const ClusterPlan &plan, const RemainingWo
              .task = Text::tr(
                  "Run bin/analytics-backup.sh again. Without that, the new store is empty.")});
     if (work.needsFullStop && !receivers.isEmpty())
-        steps.append(routineStep(
+        steps.append(stepInPause(
             Text::tr("Open the event ports"),
             receivers.size() == 1
                 ? Text::tr("Wait until all nodes have started.")
@@ -352,12 +381,23 @@ HandoverStep stepForPublishers(const ClusterPlan &plan, const RemainingWork &wor
     return step;
 }
 
+/// Says in `steps` where the pause of the whole cluster begins and ends.
+void markPause(QList<HandoverStep> &steps)
+{
+    const auto first = std::ranges::find_if(steps, &HandoverStep::isInPause);
+    const auto last = std::ranges::find_if(steps.rbegin(), steps.rend(), &HandoverStep::isInPause);
+    if (first == steps.end())
+        return;
+    first->task.prepend(Text::tr("The pause begins.") + u' ');
+    last->task += u' ' + Text::tr("The pause ends.");
+}
+
 /// Returns true if a node may get another address, port, role or administrator.
 bool mayConcernPublishers(const ClusterChange &change)
 {
     static const QStringList fileNames =
         u"axis2.xml carbon.xml data-bridge-config.xml user-mgt.xml"_s.split(u' ');
-    return !change.newNodes.isEmpty() ||
+    return change.isUnknown || !change.newNodes.isEmpty() ||
            std::ranges::any_of(change.writtenFiles,
                                [](const QString &name) { return fileNames.contains(name); });
 }
@@ -517,6 +557,7 @@ QList<HandoverStep> handoverSteps(const ClusterPlan &plan, const RemainingWork &
     if (work.needsPublishers ||
         (work.pause.pausesPublishers() && !plan.nodesWith(Role::Receiver).isEmpty()))
         steps.append(stepForPublishers(plan, work));
+    markPause(steps);
     return steps;
 }
 

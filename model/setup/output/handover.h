@@ -66,6 +66,7 @@ struct HandoverStep {
     bool isRoutine = false;
     /// The IDs of the nodes that the step starts, in groups that start together.
     QList<QStringList> startOrder = {};
+    bool isInPause = false; ///< True for the nodes' own steps while the cluster takes no events.
 
     bool isDone() const { return section.isEmpty(); }
     /// Returns the title and the task as one line.

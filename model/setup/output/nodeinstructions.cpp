@@ -219,6 +219,7 @@ QVariantMap changeValues(const ClusterChange &change)
              change.newRetentionDays > 0 ? QString::number(change.newRetentionDays) : QString()},
             {u"changesTimeZone"_s, change.changesTimeZone},
             {u"needsImportByClients"_s, change.needsImportByClients()},
+            {u"risksOnNodes"_s, change.risksOnNodes.join(u", "_s)},
             {u"hasConfirmedRisks"_s, !change.confirmedRisks.isEmpty()},
             {u"confirmedRisks"_s, change.confirmedRisks}};
 }

@@ -1,5 +1,6 @@
 #include "setup/output/recordtext.h"
 
+#include "base/document/secretvalues.h"
 #include "base/pack/drivers.h"
 #include "base/pack/jars.h"
 #include "base/pack/packinspection.h"
@@ -7,6 +8,7 @@
 #include "base/plan/sparklinks.h"
 #include "base/plan/storedplan.h"
 #include "base/profile/startline.h"
+#include "base/support/oneline.h"
 #include "setup/change/nodesettings.h"
 #include "setup/change/settingrisks.h"
 #include "setup/output/nodebundles.h"
@@ -41,6 +43,7 @@ void addIdentity(RecordLines &lines, const ClusterPlan &plan, const NodePlan &no
               timeOfDeploymentId(stamp.deployment).toString(u"yyyy-MM-dd HH:mm:ss 'UTC'"_s));
     lines.add("run", stamp.runId);
     lines.add("by", stamp.author);
+    lines.add("reason", oneLine(stamp.reason));
     lines.add("restart", restartNeedWord(stamp.restartNeed));
     lines.add("title", u"%1 (%2) of the cluster %3"_s.arg(
                            node.id, node.ip,
@@ -147,6 +150,15 @@ void addSettings(RecordLines &lines, const ClusterPlan &plan, const ChangeSet &c
         lines.add("risk", rule.toRecordLine());
 }
 
+void addPlanValues(RecordLines &lines, const ClusterPlan &plan, const NodePlan &node)
+{
+    lines.addHeading("value KEY TITLE TEXT, with tabs");
+    for (const SettingChange &setting : settingsOfNode(plan, node)) {
+        QStringList fields{setting.key, setting.title, withPasswordsMasked(setting.after)};
+        lines.add("value", oneLine(fields.replaceInStrings(u"\t"_s, u" "_s).join(u'\t')));
+    }
+}
+
 void addFiles(RecordLines &lines, const ChangeSet &changes)
 {
     constexpr int kOctal = 8;
@@ -179,6 +191,7 @@ QByteArray recordText(const NodeNeeds &needs, const NodePlan &node, const Change
     addHostChecks(lines, needs, node);
     addJars(lines, needs, changes);
     addSettings(lines, needs.plan(), changes);
+    addPlanValues(lines, needs.plan(), node);
     addFiles(lines, changes);
     return lines.text();
 }

@@ -16,6 +16,7 @@ struct BundleStamp {
     QString author = {};
     QString clusterId = {};
     RestartNeed restartNeed = RestartNeed::ThisServer;
+    QString reason = {}; ///< See DeploymentInput::reason.
 };
 
 /// Returns the stamp for a new set of bundles. Its time is the present, or that of the environment

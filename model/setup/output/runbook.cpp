@@ -202,6 +202,7 @@ QVariantList earlierChangeValues(const QList<ClusterChange> &changes)
             QVariantMap{{u"time"_s, timeOfDeploymentId(change.id).toString(kDocumentTimeFormat)},
                         {u"isFirst"_s, change.isFirstInstallation()},
                         {u"lines"_s, change.describe()},
+                        {u"earlierReason"_s, change.reason},
                         {u"specialSteps"_s, specialSteps(change)}});
     return rows;
 }
@@ -221,23 +222,25 @@ QVariantMap stepValues(const ProductProfile &profile, const ClusterPlan &plan,
         return std::ranges::count(steps, id, &HandoverStep::section) > 0;
     };
     const QString setId = details.changes.isEmpty() ? QString() : details.changes.last().id;
-    QVariantMap values{{u"heading"_s, work.heading()},
-                       {u"setId"_s, setId},
-                       {u"setTime"_s, timeOfDeploymentId(setId).toString(kDocumentTimeFormat)},
-                       {u"hasRestart"_s, hasSection(u"restart"_s)},
-                       {u"needsFullStop"_s, work.needsFullStop},
-                       {u"hasRemoval"_s, hasSection(u"removal"_s)},
-                       {u"hasShards"_s, !work.removedShardOwners.isEmpty()},
-                       {u"hasSteps"_s, !handover.isEmpty()},
-                       {u"handover"_s, handover},
-                       {u"isChange"_s, !work.isNewCluster()},
-                       {u"changeLines"_s, work.change.describe()},
-                       {u"hasEarlierChanges"_s, !earlierChanges.isEmpty()},
-                       {u"earlierChanges"_s, earlierChanges},
-                       {u"hasNewNodes"_s, !first.startGroups.isEmpty()},
-                       {u"needsFirewall"_s, first.needsFirewall || work.needsFirewall},
-                       {u"isNewCluster"_s, first.isNewCluster()},
-                       {u"firstCommitter"_s, firstCommitterId(plan)}};
+    QVariantMap values{
+        {u"heading"_s, work.heading()},
+        {u"setId"_s, setId},
+        {u"reason"_s, details.changes.isEmpty() ? QString() : details.changes.last().reason},
+        {u"setTime"_s, timeOfDeploymentId(setId).toString(kDocumentTimeFormat)},
+        {u"hasRestart"_s, hasSection(u"restart"_s)},
+        {u"needsFullStop"_s, work.needsFullStop},
+        {u"hasRemoval"_s, hasSection(u"removal"_s)},
+        {u"hasShards"_s, !work.removedShardOwners.isEmpty()},
+        {u"hasSteps"_s, !handover.isEmpty()},
+        {u"handover"_s, handover},
+        {u"isChange"_s, !work.isNewCluster()},
+        {u"changeLines"_s, work.change.describe()},
+        {u"hasEarlierChanges"_s, !earlierChanges.isEmpty()},
+        {u"earlierChanges"_s, earlierChanges},
+        {u"hasNewNodes"_s, !first.startGroups.isEmpty()},
+        {u"needsFirewall"_s, first.needsFirewall || work.needsFirewall},
+        {u"isNewCluster"_s, first.isNewCluster()},
+        {u"firstCommitter"_s, firstCommitterId(plan)}};
     values.insert(pauseValues(work.pause));
     values.insert(u"hasChangedPorts"_s, !work.changedPorts.isEmpty());
     QVariantList firstInstallation;

@@ -194,6 +194,7 @@ std::optional<NodeRecord> parseNodeRecord(const QByteArray &text)
         addOmittedSettingsOfFormat1(record.settings);
     record.runId = values.value(u"run"_s);
     record.author = values.value(u"by"_s);
+    record.reason = oneLine(values.value(u"reason"_s)).left(kMaxReasonLength);
     record.clusterId = values.value(u"cluster-id"_s);
     record.nodeId = values.value(u"node"_s);
     record.identity = {values.value(u"domain"_s), values.value(u"address"_s),

@@ -4,6 +4,7 @@
 /// Reads das-setup/node.txt, the record of the bundle that is installed in a folder.
 /// output/recordtext.cpp writes it, and resources/node/README.md describes its lines.
 
+#include "base/document/planedit.h"
 #include "base/plan/clusterplan.h"
 
 #include <QDateTime>
@@ -19,6 +20,9 @@ inline const QString kBackupFolderName = u"das-setup-backup"_s;
 /// The folder of what only a run of DAS Setup needs, such as its lock and its history.
 inline const QString kStateFolderName = u"das-setup-state"_s;
 inline const QString kHistoryPath = u"das-setup-state/history"_s;
+
+/// The greatest number of characters in the reason for a change.
+inline constexpr int kMaxReasonLength = 200;
 
 /// The value of the line "format" in the records that this program writes.
 inline constexpr int kRecordFormat = 2;
@@ -48,13 +52,6 @@ struct NodeIdentity {
                (other.domain.isEmpty() && other.address.isEmpty());
     }
     bool operator==(const NodeIdentity &) const = default;
-};
-
-/// Tells which running servers must restart so that a node's new files take effect.
-enum class RestartNeed : quint8 {
-    None,
-    ThisServer,
-    AllServersTogether, ///< Servers with the old and the new files cannot form one cluster.
 };
 
 /// A file that a bundle maintains. The three versions are SHA-256 hashes, and are empty if the file
@@ -121,6 +118,7 @@ struct NodeRecord {
     QString deployment = {}; ///< The ID that the bundles of one set, or of one run, share.
     QString runId = {};      ///< The run that has installed the bundle. Empty for a zip.
     QString author = {};     ///< The user of that run, as "user@computer".
+    QString reason = {};     ///< See DeploymentInput::reason.
     QString clusterId = {};  ///< Empty unless the bundle was installed over SSH.
     QString nodeId = {};
     NodeIdentity identity = {};

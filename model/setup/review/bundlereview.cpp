@@ -1,8 +1,6 @@
 #include "setup/review/bundlereview.h"
 
 #include "base/pack/packinspection.h"
-#include "base/pack/zippack.h"
-#include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
 #include "base/support/languages.h"
 #include "base/support/sha256.h"
@@ -13,105 +11,15 @@
 #include "setup/change/settingrisks.h"
 #include "setup/output/bundle.h"
 #include "setup/output/clientsteps.h"
+#include "setup/review/earlierbundles.h"
 #include "setup/review/offlinereview.h"
 #include "setup/review/reviewedchange.h"
-
-#include <QFileInfo>
 
 #include <algorithm>
 
 namespace das {
 
 namespace {
-
-/// The readable bundles of a cluster, as zips in an output folder or in its written folders.
-struct EarlierBundles {
-    Installations state; ///< The nodes as they are after installing these bundles.
-    QHash<QString, std::shared_ptr<const PackSource>> zipByNode;
-    std::optional<PastDeployment> newest;
-    QList<ClusterChange> changes; ///< The changes that have led to them, oldest first.
-};
-
-NodeHistory historyOfFiles(const PackSource &files, const ClusterPlan &plan, const NodePlan &node)
-{
-    return readHistoryOfFiles(files, {plan.cluster.domain, node.ip, node.home});
-}
-
-/// Adds `files`, which have `history`, if they are a bundle of `node`.
-void addEarlierBundle(EarlierBundles &earlier, const ClusterPlan &plan, const NodePlan &node,
-                      std::unique_ptr<PackSource> files, const NodeHistory &history)
-{
-    if (history.installed().nodeId != node.id || !history.storedPlan() ||
-        !compareNodeHistories(plan, {{node.id, history}}, NodePlace::Hosts).foreignNodes.isEmpty())
-        return;
-    earlier.state.nodes.append({.node = node.id, .history = history});
-    earlier.zipByNode.insert(node.id, std::move(files));
-}
-
-/// Adds the folders that were written for the nodes, whose servers may run in copies of them.
-void addWrittenFolders(EarlierBundles &earlier, const ClusterPlan &plan)
-{
-    for (const NodePlan &node : plan.nodes) {
-        const QString &folder = node.folderOnThisComputer();
-        if (node.wasImported() || !QFileInfo(folder + u'/' + kRecordPath).isFile())
-            continue;
-        std::unique_ptr<PackSource> files = folderAsPack(folder);
-        const NodeHistory history = historyOfFiles(*files, plan, node);
-        // People often try folders with other addresses or another version at first.
-        if (history.isDeployed() && history.installed().identity.address == node.ip &&
-            history.storedPlan().value_or(plan).product == plan.product)
-            addEarlierBundle(earlier, plan, node, std::move(files), history);
-    }
-}
-
-EarlierBundles readEarlierBundles(const DeploymentInput &input, const QString &folder)
-{
-    const ClusterPlan &plan = input.plan;
-    EarlierBundles earlier;
-    bool hasReadableZips = false;
-    for (const NodePlan &node : plan.nodes) {
-        const QString path = folder + u'/' + handedOverPath(node, Delivery::Bundle);
-        if (folder.isEmpty() || !QFileInfo(path).isFile())
-            continue;
-        Result<std::unique_ptr<PackSource>> zip = openZipPack(path);
-        const NodeHistory history = zip ? historyOfFiles(**zip, plan, node) : NodeHistory();
-        // A zip with backups is no bundle, and its newest deployment may lack a plan.
-        if (history.bundles.size() != 1)
-            continue;
-        hasReadableZips = true;
-        addEarlierBundle(earlier, plan, node, std::move(*zip), history);
-    }
-    // The changes outlast zips that were moved away, but not those of another cluster.
-    if (!hasReadableZips || !earlier.zipByNode.isEmpty())
-        earlier.changes = readBundleSets(input, folder);
-    const bool usesFolders = earlier.zipByNode.isEmpty() && earlier.changes.isEmpty();
-    if (usesFolders)
-        addWrittenFolders(earlier, plan);
-    if (const QList<PastDeployment> history = deploymentHistory(earlier.state); !history.isEmpty())
-        earlier.newest = history.last();
-    if (usesFolders && earlier.newest)
-        earlier.changes = readChangesOfFolder(
-            plan.node(earlier.newest->backups.firstKey())->folderOnThisComputer());
-    return earlier;
-}
-
-/// Fails if the nodes that have the `earlier` bundles would refuse those of `input`.
-Result<> requireSameProduct(const DeploymentInput &input, const EarlierBundles &earlier,
-                            const QString &folder)
-{
-    QString product = earlier.changes.isEmpty() ? QString() : earlier.changes.last().plan.product;
-    if (earlier.newest && earlier.newest->plan)
-        product = earlier.newest->plan->product;
-    const ProductProfile *profile = profileById(product);
-    if (profile == nullptr || product == input.plan.product)
-        return {};
-    return fail(
-        Text::tr(
-            "The bundles in this folder are for %1, and their nodes would refuse those for %2. "
-            "Another version is a new cluster, so choose another folder")
-            .arg(profile->title, input.profile->title),
-        folder);
-}
 
 /// Returns the edits of `file` whose values are known to differ between its two versions.
 QList<Change> editsThatDiffer(const FileChange &file, const ProductProfile &profile)
@@ -130,9 +38,6 @@ QList<Change> editsThatDiffer(const FileChange &file, const ProductProfile &prof
                 currentValue(rules->kind, *after, change.edit).value_or(QString()))
             continue;
         change.before.clear(); // That is the value of the product pack.
-        // Other kinds of edits can differ too, so only needsNoRestart() can rule out a restart.
-        if (change.effect == EditEffect::NextStart)
-            change.effect = EditEffect::NeedsRestart;
         edits.append(change);
     }
     return edits;
@@ -172,14 +77,22 @@ std::optional<QList<FileChange>> filesThatDiffer(const ChangeSet &changes, const
     return files;
 }
 
-/// Returns true if some of `settings` change, and none of those needs a restart. node.sh decides
-/// in the same way.
-bool needsNoRestart(QList<RecordedSetting> settings)
+/// Returns the restart that the changed `settings` need. If none changes, a file may differ in
+/// anything. node.sh decides in the same way.
+RestartNeed restartNeedOfSettings(QList<RecordedSetting> settings)
 {
     settings.removeIf([](const RecordedSetting &each) { return each.before == each.after; });
-    return !settings.isEmpty() &&
-           std::ranges::count(settings, RestartNeed::None, &RecordedSetting::restartNeed) ==
-               settings.size();
+    return settings.isEmpty()
+               ? RestartNeed::ThisServer
+               : std::ranges::max(settings, {}, &RecordedSetting::restartNeed).restartNeed;
+}
+
+/// Returns the settings of `changes` with the values that `record` has.
+QList<RecordedSetting> settingsSince(const NodeRecord &record, const ChangeSet &changes,
+                                     const ClusterPlan &plan)
+{
+    return withEarlierValues(withSlowHashes(changes.settings, plan.cluster.domain),
+                             record.settings);
 }
 
 /// Turns `pending` into the difference from the earlier bundle of `node`, and returns the state of
@@ -198,18 +111,17 @@ NodeInstallation compareWithEarlierBundle(PendingChanges &pending, const NodePla
         changes.isNew = false;
         changes.effects = compareSettings(*input.profile, *zip, withChanges(*zip, *files));
         pending = pendingChangesOf(input, {node, {}, pending.baseline}, changes, state);
-        if (needsNoRestart(withEarlierValues(
-                withSlowHashes(changes.settings, input.plan.cluster.domain), record.settings))) {
-            for (PendingFileChange &file : pending.files)
-                file.effect = EditEffect::NextStart;
-        }
-    } else if (earlier.newest.value().plan.value().node(node.id) != nullptr) {
+        const RestartNeed need = restartNeedOfSettings(settingsSince(record, changes, input.plan));
+        for (PendingFileChange &file : pending.files)
+            file.restartNeed = need;
+    } else if (findSameNode(earlier.newest.value().plan.value(), node) != nullptr) {
         pending.changes.notes.append(Text::tr(
             "Its earlier bundle is missing or damaged, so all its files count as changed"));
     }
     pending.installsBundle = true;
-    state.replacedDatabases =
-        findReplacedDatabases(withEarlierValues(changes.settings, record.settings));
+    if (zip)
+        state.replacedDatabases =
+            findReplacedDatabases(withEarlierValues(changes.settings, record.settings));
     return state;
 }
 
@@ -343,16 +255,43 @@ bool hasOtherCertificate(const QString &folder, const Comparison &comparison)
     });
 }
 
-/// Returns the value of BundleReview::changes for the bundles of `plan` in `folder`.
-QList<ClusterChange> changesWithNewSet(const OfflineReview &planned, const ClusterPlan &plan,
+/// Returns the value of ClusterChange::risksOnNodes, for nodes that run with the `earlier` bundles.
+QStringList findRisksOnNodes(const OfflineReview &planned, const ClusterPlan &plan,
+                             const EarlierBundles &earlier)
+{
+    QStringList names;
+    for (const NodeInstallation &node : earlier.state.nodes) {
+        const InstalledBundle record = node.history.installed();
+        if (record.nodeId != node.node || record.identity.domain != plan.cluster.domain)
+            names.append(riskTexts(Risk::OtherNode).name);
+        ChangeSet changes = planned.comparison.pending[node.node].changes;
+        changes.files = planned.review.filesByNode[node.node].files;
+        QList<RecordedSetting> settings = settingsSince(record, changes, plan);
+        // A password stays if its file does, even if its hash has another salt.
+        settings.removeIf([&changes](const RecordedSetting &setting) {
+            return setting.kind == RecordedSetting::Kind::Password && !setting.file.isEmpty() &&
+                   changes.findFile(setting.file) == nullptr;
+        });
+        names += findSettingRisks(settings, changes.replacedPaths(), true);
+    }
+    names.removeDuplicates();
+    return names;
+}
+
+/// Returns the value of BundleReview::changes for the bundles of `input` in `folder`.
+QList<ClusterChange> changesWithNewSet(const OfflineReview &planned, const DeploymentInput &input,
                                        const EarlierBundles &earlier, const QString &folder)
 {
+    const ClusterPlan &plan = input.plan;
     const Review &review = planned.review;
     const bool isLastChangeKnown =
         !earlier.changes.isEmpty() && !earlier.changes.last().unreadableEntry;
-    if (review.earlierBundles && !review.hasChanges() && isLastChangeKnown)
+    if (review.earlierBundles && !review.hasChanges() && isLastChangeKnown &&
+        input.previousZip.isEmpty())
         return earlier.changes;
     ClusterChange change = changeOfReview(review, plan);
+    if (review.earlierBundles)
+        change.risksOnNodes = findRisksOnNodes(planned, plan, earlier);
     if (const auto &last = review.earlierBundles ? review.earlierBundles : review.lastDeployment) {
         change.earlierPlan = last->plan;
         change.earlierTime = last->time;
@@ -363,10 +302,13 @@ QList<ClusterChange> changesWithNewSet(const OfflineReview &planned, const Clust
         change.changedPasswordNames.clear();
         if (hasOtherCertificate(folder, planned.comparison))
             change.writtenFiles.append(kNodeKeystoreName);
+    } else if (plan.cluster.exists && std::ranges::none_of(plan.nodes, &NodePlan::wasImported)) {
+        change.isUnknown = change.isFirstInstallation();
+        change.changedPasswordNames.clear();
     }
     // A node is not new merely because it was renamed, or because its earlier zip is missing.
     for (const NodePlan &node : plan.nodes) {
-        if ((node.wasImported() ||
+        if ((node.wasImported() || change.isUnknown ||
              (change.earlierPlan && findSameNode(*change.earlierPlan, node) != nullptr)) &&
             change.newNodes.removeOne(node.id)) {
             change.installedNodes.append(node.id);
@@ -396,9 +338,10 @@ Result<BundleReview> reviewBundles(const DeploymentInput &input, const QString &
                                    const ProgressCallback &progress)
 {
     const QList<Baseline> baselines = bundleBaselines(input);
-    const EarlierBundles earlier = readEarlierBundles(input, folder);
-    if (const Result<> fits = requireSameProduct(input, earlier, folder); !fits)
-        return std::unexpected(fits.error());
+    const Result<EarlierBundles> found = readEarlierBundles(input, folder);
+    if (!found)
+        return std::unexpected(found.error());
+    const EarlierBundles &earlier = *found;
     return reviewOffline(input, baselines, progress).transform([&](OfflineReview whole) {
         const Passwords passwords = whole.review.passwords;
         const QStringList missingNames = namesOf(passwords, Password::State::Missing);
@@ -430,7 +373,7 @@ Result<BundleReview> reviewBundles(const DeploymentInput &input, const QString &
         result.review.risks.removeIf(
             [](Risk risk) { return std::ranges::count(kExportRisks, risk) == 0; });
         result.changes =
-            changesWithNewSet({result.review, whole.comparison}, input.plan, earlier, folder);
+            changesWithNewSet({result.review, whole.comparison}, input, earlier, folder);
         return result;
     });
 }

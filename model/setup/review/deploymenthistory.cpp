@@ -10,6 +10,7 @@ void addBundleTo(PastDeployment &deployment, const QString &node, const Installe
 {
     deployment.time = timeOfDeploymentId(bundle.deployment);
     deployment.author = bundle.author;
+    deployment.reason = bundle.reason;
     deployment.backups[node] = bundle.name;
     deployment.hasBackups &= bundle.hasBackup;
     deployment.hasChangedFiles |= !bundle.changedPaths.isEmpty();
@@ -26,13 +27,18 @@ QString PastDeployment::timeAndAuthor() const
                             : Text::tr("%1, by %2").arg(localTime, author);
 }
 
+QStringList describeReason(const QString &reason)
+{
+    return reason.isEmpty() ? QStringList() : QStringList(Text::tr("Reason: %1").arg(reason));
+}
+
 QStringList PastDeployment::describeChanges() const
 {
     if (!hasBackups)
-        return {Text::tr(
-            "This deployment has no backup. An undo can only restore the original files.")};
+        return describeReason(reason) << Text::tr(
+                   "This deployment has no backup. An undo can only restore the original files.");
     if (isFirst)
-        return {Text::tr("The first deployment of the plan.")};
+        return describeReason(reason) << Text::tr("The first deployment of the plan.");
     QStringList lines;
     for (const SettingChange &setting : settings)
         lines.append(setting.text());
@@ -41,7 +47,7 @@ QStringList PastDeployment::describeChanges() const
                                      : Text::tr("No configuration file was changed."));
     else if (!hasChangedFiles)
         lines.append(Text::tr("The plan was stored, but no configuration file was changed."));
-    return lines;
+    return describeReason(reason) + lines;
 }
 
 QList<PastDeployment> deploymentHistory(const Installations &state)

@@ -11,8 +11,9 @@ namespace das {
 
 /// A deployment that is still in effect on at least one node.
 struct PastDeployment {
-    QDateTime time; ///< When it began, or when its zips were created.
-    QString author; ///< The deploying user as "user@computer". Empty for a set of zips.
+    QDateTime time;      ///< When it began, or when its zips were created.
+    QString author;      ///< The deploying user as "user@computer". Empty for a set of zips.
+    QString reason = {}; ///< See DeploymentInput::reason.
     /// The InstalledBundle::name of its newest bundle on each node that has it, by node ID.
     QMap<QString, QString> backups = {};
     /// False if a node lacks its backup. An undo can then only take back all deployments.
@@ -29,6 +30,9 @@ struct PastDeployment {
     /// Returns translated lines that say what the deployment has changed.
     QStringList describeChanges() const;
 };
+
+/// Returns a translated line with the `reason` for a change, unless that is empty.
+QStringList describeReason(const QString &reason);
 
 /// Returns the deployments of this cluster that are in effect on the nodes, oldest first.
 QList<PastDeployment> deploymentHistory(const Installations &state);

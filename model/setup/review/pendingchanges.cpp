@@ -15,23 +15,19 @@ DAS_LOGGING_CATEGORY(lcReview, "review")
 
 namespace {
 
-/// Determines how the change of `file` affects a running server.
-PendingFileChange describeFileChange(const FileChange &file, const SettingEffects &effects)
+/// Returns the greatest restart that an edit of `file` needs. Servers need not restart together if
+/// they form no cluster yet, or if they turn out to have the new time zone already.
+RestartNeed restartNeedOf(const FileChange &file, const PendingChanges &pending)
 {
-    const auto countEdits = [&file](EditEffect effect) {
-        return std::ranges::count(file.changes, effect, &Change::effect);
-    };
-    PendingFileChange pending{.path = file.path,
-                              .replacesPassword =
-                                  effects.pathsWithOnlyNewPassword.contains(file.path)};
-    // Some edits prevent a restarted server from rejoining the nodes that still run with the old
-    // settings. This does not matter if clustering is only now being enabled, because there is no
-    // cluster yet.
-    if (countEdits(EditEffect::SplitsCluster) > 0 && !effects.enablesClustering)
-        pending.effect = EditEffect::SplitsCluster;
-    else if (!file.changes.isEmpty() && countEdits(EditEffect::NextStart) == file.changes.size())
-        pending.effect = EditEffect::NextStart;
-    return pending;
+    RestartNeed need = file.changes.isEmpty() ? RestartNeed::ThisServer : RestartNeed::None;
+    for (const Change &change : file.changes) {
+        const bool mayMeetOthers =
+            pending.changes.effects.enablesClustering ||
+            (change.editId == kServerTimeZoneEditId && !pending.timeZoneChange);
+        need = std::max(need, mayMeetOthers ? std::min(change.restartNeed, RestartNeed::ThisServer)
+                                            : change.restartNeed);
+    }
+    return need;
 }
 
 /// Returns the value of Baseline::unconfirmedPaths. The server's user can forge a node's records,
@@ -88,9 +84,15 @@ std::optional<StartCommandChange> findStartCommandChange(const ProductProfile &p
 
 } // namespace
 
-bool PendingChanges::hasEffect(EditEffect effect) const
+RestartNeed PendingChanges::restartNeed() const
 {
-    return std::ranges::contains(files, effect, &PendingFileChange::effect);
+    if (timeZoneChange)
+        return RestartNeed::AllServersTogether;
+    RestartNeed need =
+        changesStartCommand() || changesIndexId() ? RestartNeed::ThisServer : RestartNeed::None;
+    for (const PendingFileChange &file : files)
+        need = std::max(need, file.restartNeed);
+    return need;
 }
 
 std::optional<TimeZoneChange> findTimeZoneChange(const ProductProfile &profile,
@@ -117,12 +119,15 @@ PendingChanges pendingChangesOf(const DeploymentInput &input, const Baseline &ba
 {
     const ProductProfile &profile = *input.profile;
     PendingChanges pending{.changes = changes, .baseline = baseline.kind};
-    for (const FileChange &file : changes.files)
-        pending.files.append(describeFileChange(file, changes.effects));
     pending.startCommand = findStartCommandChange(profile, baseline.node, changes,
                                                   state.history.startCommand(), !changes.isNew);
     if (!changes.isNew || state.hasRun)
         pending.timeZoneChange = findTimeZoneChange(profile, changes.files, state, input.plan);
+    for (const FileChange &file : changes.files)
+        pending.files.append(
+            {.path = file.path,
+             .restartNeed = restartNeedOf(file, pending),
+             .replacesPassword = changes.effects.pathsWithOnlyNewPassword.contains(file.path)});
     return pending;
 }
 

@@ -15,7 +15,7 @@ namespace das {
 /// A file on a node that a deployment will change.
 struct PendingFileChange {
     QString path;
-    EditEffect effect = EditEffect::NeedsRestart;
+    RestartNeed restartNeed = RestartNeed::ThisServer;
     /// True if the change sets a new database password, but keeps the database user and URL.
     bool replacesPassword = false;
 };
@@ -34,7 +34,8 @@ struct PendingChanges {
     /// Set if the node may have run, and gets another time zone.
     std::optional<TimeZoneChange> timeZoneChange = {};
 
-    bool hasEffect(EditEffect effect) const;
+    /// Returns the restart that the files, the time zone, the start command and the IDs need.
+    RestartNeed restartNeed() const;
     bool changesStartCommand() const { return startCommand && startCommand->isCertain(); }
     bool changesIndexId() const { return cloneOrigin && !cloneOrigin->sharedIndexId.isEmpty(); }
     /// Returns true if a file, the start command or an ID changes.

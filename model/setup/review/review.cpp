@@ -20,22 +20,40 @@ namespace das {
 
 namespace {
 
-/// Returns a sentence for each database that servers have used and that the plan replaces.
+/// Returns the server in `place`, if the database has the same name in `otherPlace`. Otherwise
+/// returns `place`.
+QString serverIfOnlyDifference(const QString &place, const QString &otherPlace)
+{
+    const QString name = place.section(u'/', 1);
+    return !name.isEmpty() && name == otherPlace.section(u'/', 1) ? place.section(u'/', 0, 0)
+                                                                  : place;
+}
+
+/// Returns a sentence for each database that servers have used and that the plan replaces. Those
+/// that only move to another server share one.
 QStringList describeReplacedDatabases(const Installations &state, const Comparison &comparison)
 {
     QStringList sentences;
+    QMap<std::pair<QString, QString>, QStringList> titlesByMove;
     for (const NodeInstallation &node : state.nodes) {
         if (comparison.pending.value(node.node).files.isEmpty())
             continue;
         for (const ReplacedDatabase &database : node.replacedDatabases) {
             const QString title = databaseTitle(database.purpose);
-            sentences.append(database.byteCount > 0
-                                 ? Text::tr("%1: %2 replaces the file %3 on %4, which holds %5.")
-                                       .arg(title, database.after, database.before, node.node,
-                                            QLocale().formattedDataSize(database.byteCount, 0))
-                                 : Text::tr("%1: %2 replaces %3, whose contents are unknown.")
-                                       .arg(title, database.after, database.before));
+            if (database.byteCount > 0)
+                sentences.append(Text::tr("%1: %2 replaces the file %3 on %4, which holds %5.")
+                                     .arg(title, database.after, database.before, node.node,
+                                          QLocale().formattedDataSize(database.byteCount, 0)));
+            else
+                titlesByMove[{serverIfOnlyDifference(database.before, database.after),
+                              serverIfOnlyDifference(database.after, database.before)}]
+                    .append(title);
         }
+    }
+    for (const auto &[move, titles] : titlesByMove.asKeyValueRange()) {
+        titles.removeDuplicates();
+        sentences.append(Text::tr("%1: %2 replaces %3, whose contents are unknown.")
+                             .arg(titles.join(u", "_s), move.second, move.first));
     }
     sentences.removeDuplicates();
     if (!sentences.isEmpty())
@@ -102,8 +120,7 @@ NodeReview reviewOfNode(const PendingChanges &pending, const NodeInstallation &s
     if (pending.changesIndexId())
         node.notes.append(Text::tr("It has the index node ID of %1, and gets its own")
                               .arg(pending.cloneOrigin.value().node));
-    for (const PendingFileChange &file : pending.files)
-        node.effects.append(file.effect);
+    node.restartNeed = pending.restartNeed();
     return node;
 }
 
@@ -238,12 +255,6 @@ void noteMissedPasswords(Review &review, const Comparison &comparison)
                        review.notes;
 }
 
-bool restartsServer(const PendingChanges &pending)
-{
-    return pending.hasEffect(EditEffect::NeedsRestart) ||
-           pending.hasEffect(EditEffect::SplitsCluster) || pending.changesStartCommand();
-}
-
 /// Without the nodes, a plan that would change nothing on them is no difference.
 std::optional<ClusterPlan> storedPlanToCompare(const Review &review, const PendingChanges &pending,
                                                const NodeInstallation &node)
@@ -302,7 +313,7 @@ void addComparison(Review &review, const DeploymentInput &input, const Installat
             addEffects(review, pending->changes.effects);
         if (const std::optional<TimeZoneChange> &change = pending->timeZoneChange)
             review.timeZoneWarning = describeTimeZoneChange(*change, review.isFilesOnly);
-        if (!node.isNew && !isOnlyDashboard(planned) && restartsServer(*pending))
+        if (!node.isNew && !isOnlyDashboard(planned) && node.restartNeed != RestartNeed::None)
             review.eventLossWarning = describeOldState(*input.profile, input.plan);
         const std::optional<ClusterPlan> stored = storedPlanToCompare(review, *pending, nodeState);
         node.hasStoredPlan = stored.has_value();

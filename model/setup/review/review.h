@@ -47,7 +47,7 @@ struct NodeReview {
     /// True if the node needs a deployment even if no file differs: it has missed one, or has the
     /// IDs of another node.
     bool isOutOfStep = false;
-    QList<EditEffect> effects = {}; ///< The effect of each of `files` on a running server.
+    RestartNeed restartNeed = RestartNeed::None; ///< See PendingChanges::restartNeed().
     /// The risks that node.sh need not ask about once the user has confirmed the review. Their
     /// names are in change/settingrisks.h.
     QStringList coveredRisks = {};
@@ -125,8 +125,8 @@ struct Review {
     /// Returns the review in plain words, as translated lines. The diffs are not included.
     QStringList summary() const;
     /// Returns the translated question with which the user confirms the run, or an empty string if
-    /// the run stops no server and replaces nobody's work.
-    QString question() const;
+    /// the run stops no server and replaces nobody's work. It leaves out the `accepted` risks.
+    QString question(const QList<Risk> &accepted = {}) const;
     /// Returns the translated text of a check box if a click on "Deploy" is not enough: the run
     /// removes a node, or changes an edited file or one in use. Returns an empty
     /// string otherwise.

@@ -46,8 +46,7 @@ ClusterChange changeOfReview(const Review &review, const ClusterPlan &plan)
         change.installedNodes.append(planned.id);
         if (!node->files.isEmpty() || node->changesStartCommand())
             change.changedNodes.append(planned.id);
-        change.needsRestart |= node->effects.count(EditEffect::NextStart) < node->files.size() ||
-                               node->changesStartCommand() || node->isOutOfStep;
+        change.needsRestart |= node->restartNeed != RestartNeed::None || node->isOutOfStep;
         for (const FileChange &file : node->files) {
             const QString name = file.path.section(u'/', -1);
             (file.isDeleted() ? change.removedFiles : change.writtenFiles).append(name);

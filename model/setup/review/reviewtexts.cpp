@@ -55,22 +55,15 @@ QStringList describeLossesOfUndo(const Review &review)
 }
 
 /// Returns the questions for Review::settingRisks. The key and the time zone have their own.
-QStringList questionsAboutSettings(const Review &review)
+QStringList questionsAboutSettings(const Review &review, const QList<Risk> &accepted)
 {
+    using enum Risk;
     QStringList questions;
-    const auto ask = [&](QLatin1StringView risk, const QString &question) {
-        if (review.settingRisks.contains(risk))
-            questions.append(question);
-    };
-    ask(kPurgingRisk, Text::tr("Delete older events from now on?"));
-    ask(kAdminPasswordRisk, Text::tr("Change the administrator's password?"));
-    ask(kServicePasswordRisk, Text::tr("Change the password of a database or of Subversion?"));
-    ask(kClusterPasswordRisk,
-        Text::tr("Change the cluster password, which needs a stop of all nodes?"));
-    ask(kJarRisk, Text::tr("Change the JDBC driver or the SVN client libraries?"));
-    ask(kDataLeftBehindRisk, riskTexts(Risk::DataLeftBehind).question);
-    ask(kRegistryLossRisk, riskTexts(Risk::RegistryLoss).question);
-    ask(kRepositoryRisk, Text::tr("Change the Subversion URL?"));
+    for (const Risk risk : {Purging, AdminPassword, ServicePassword, ClusterPassword, OtherJar,
+                            DataLeftBehind, RegistryLoss, OtherRepository}) {
+        if (review.settingRisks.contains(riskTexts(risk).name) && !accepted.contains(risk))
+            questions.append(riskTexts(risk).question);
+    }
     return questions;
 }
 
@@ -209,7 +202,7 @@ QString questionOfDeployment(const Review &review)
 }
 
 /// Returns the question about the run as a whole, or an empty string if it needs none.
-QString questionOfRun(const Review &review)
+QString questionOfRun(const Review &review, const QList<Risk> &accepted)
 {
     QStringList questions;
     if (review.restsOnOneNode)
@@ -217,12 +210,13 @@ QString questionOfRun(const Review &review)
             Text::tr("Only one node confirms what is copied from it. Copy it anyway?"));
     if (!review.changedHomeWarning.isEmpty())
         questions.append(Text::tr("Deploy to the new installation folders?"));
-    if (!review.timeZoneWarning.isEmpty() &&
+    if (!review.timeZoneWarning.isEmpty() && !accepted.contains(Risk::TimeZone) &&
         (review.isFilesOnly || review.kind != DeploymentKind::Undo))
-        questions.append(Text::tr("Change the time zone?"));
-    if (!std::ranges::all_of(review.filesByNode, &QStringList::isEmpty,
+        questions.append(riskTexts(Risk::TimeZone).question);
+    if (!accepted.contains(Risk::EditedFile) &&
+        !std::ranges::all_of(review.filesByNode, &QStringList::isEmpty,
                              &NodeReview::overwrittenPaths))
-        questions.append(Text::tr("Overwrite the edited values?"));
+        questions.append(riskTexts(Risk::EditedFile).question);
     if (!questions.isEmpty() && review.stopsServers)
         questions.append(questionOfDeployment(review));
     if (!questions.isEmpty())
@@ -370,11 +364,12 @@ QStringList Review::summary() const
     return lines;
 }
 
-QString Review::question() const
+QString Review::question(const QList<Risk> &accepted) const
 {
     if (ownQuestion)
         return *ownQuestion;
-    QStringList questions = questionsAboutSettings(*this) << questionOfRun(*this);
+    QStringList questions = questionsAboutSettings(*this, accepted)
+                            << questionOfRun(*this, accepted);
     questions.removeAll(QString());
     return questions.join(u' ');
 }

@@ -1,6 +1,9 @@
 #include "setup/review/risk.h"
 
 #include "base/support/text.h"
+#include "setup/change/settingrisks.h"
+
+#include <utility>
 
 namespace das {
 
@@ -9,7 +12,7 @@ RiskTexts riskTexts(Risk risk)
     switch (risk) {
     case Risk::RegistryLoss:
         return {
-            u"registry-loss"_s,
+            kRegistryLossRisk,
             Text::tr(
                 "The plan replaces the local registries with the shared one. A server that has run "
                 "without the shared registry then deletes its dashboards and settings, and no undo "
@@ -35,13 +38,13 @@ RiskTexts riskTexts(Risk risk)
                 Text::tr("Turn folders into other nodes")};
     case Risk::KeyChange:
         return {
-            u"key-change"_s,
+            kKeyRisk,
             Text::tr("The nodes would lose their key, and get another one. Publishers that trust "
                      "only the current certificate could no longer connect. To save the key first, "
                      "copy the keystore from a node, or run `das-setup keys --from-nodes`."),
             Text::tr("Replace the key of the nodes?"), Text::tr("Replace the key of the nodes")};
     case Risk::DataLeftBehind:
-        return {u"data-left-behind"_s,
+        return {kDataLeftBehindRisk,
                 Text::tr("A server that has run gets other databases, and no longer shows what the "
                          "old ones contain. To copy its events, users and dashboards, follow the "
                          "page \"From one server to a cluster\" of the guide."),
@@ -86,6 +89,27 @@ RiskTexts riskTexts(Risk risk)
                      "DAS Setup root privileges on the receivers, and install nft there."),
             Text::tr("Are the publishers paused, or may events be lost?"),
             Text::tr("The publishers are paused, or events may be lost")};
+    case Risk::Purging:
+        return {.name = kPurgingRisk, .question = Text::tr("Delete older events from now on?")};
+    case Risk::AdminPassword:
+        return {.name = kAdminPasswordRisk,
+                .question = Text::tr("Change the administrator's password?")};
+    case Risk::ServicePassword:
+        return {.name = kServicePasswordRisk,
+                .question = Text::tr("Change the password of a database or of Subversion?")};
+    case Risk::ClusterPassword:
+        return {.name = kClusterPasswordRisk,
+                .question =
+                    Text::tr("Change the cluster password, which needs a stop of all nodes?")};
+    case Risk::OtherJar:
+        return {.name = kJarRisk,
+                .question = Text::tr("Change the JDBC driver or the SVN client libraries?")};
+    case Risk::OtherRepository:
+        return {.name = kRepositoryRisk, .question = Text::tr("Change the Subversion URL?")};
+    case Risk::TimeZone:
+        return {.name = kTimeZoneRisk, .question = Text::tr("Change the time zone?")};
+    case Risk::EditedFile:
+        return {.name = u"edited-file"_s, .question = Text::tr("Overwrite the edited values?")};
     case Risk::RootServer:
         break;
     }
@@ -94,6 +118,17 @@ RiskTexts riskTexts(Risk risk)
                      "its host. To avoid this, let another user own the installation folder and "
                      "run the server."),
             Text::tr("Run servers as root?"), Text::tr("Run servers as root")};
+}
+
+std::optional<Risk> riskNamed(const QString &name)
+{
+    if (name == "removal"_L1) // The ID of node.sh's refusal.
+        return Risk::RemoveCluster;
+    for (int i = 0; i <= std::to_underlying(Risk::EditedFile); ++i) {
+        if (riskTexts(Risk(i)).name == name)
+            return Risk(i);
+    }
+    return std::nullopt;
 }
 
 QList<Risk> risksOfPlan(const ClusterPlan &plan)

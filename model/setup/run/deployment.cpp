@@ -3,7 +3,6 @@
 #include "base/support/folderpaths.h"
 #include "base/support/posixfile.h"
 #include "setup/change/knownfiles.h"
-#include "setup/change/secretchoice.h"
 #include "setup/run/phases.h"
 #include "setup/run/stepcommands.h"
 #include "setup/services/trypasswords.h"
@@ -338,19 +337,6 @@ Result<> reviewFolders(FolderRun &run)
     return {};
 }
 
-/// Returns the passwords of the first folder that gets another one.
-Secrets passwordsOfFolders(const FolderRun &run)
-{
-    for (const Baseline &baseline : run.baselines) {
-        if (run.comparison.pending.value(baseline.node.id)
-                .changes.effects.changedPasswordNames.isEmpty())
-            continue;
-        if (const Result<NodeFiles> files = openBaseline(baseline, *run.input.profile))
-            return installedPasswords(run.input, baseline.node, files->current());
-    }
-    return {};
-}
-
 /// Lets the user accept the failed tests of RunRequest::readiness if deployed folders are about to
 /// change. A new password is tried now, unless a test has done so.
 Result<> confirmFailedTests(FolderRun &run)
@@ -363,7 +349,7 @@ Result<> confirmFailedTests(FolderRun &run)
              .input = {.plan = run.input.plan,
                        .profile = run.input.profile,
                        .secrets = run.input.secrets},
-             .earlierPasswords = passwordsOfFolders(run)},
+             .earlierPasswords = replacedPasswords(run)},
             run.readiness, [&run] { return run.stopRequest() != StopRequest::None; });
     declineUnlessFailuresAreAccepted(run);
     return {};

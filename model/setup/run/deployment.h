@@ -63,6 +63,9 @@ struct RunCallbacks {
     /// Asks the user whether to go on in spite of DeploymentResult::failedTests, before anything is
     /// changed. If the callback is empty, the answer is no.
     std::function<bool(const QStringList &failures)> acceptFailedTests = {};
+    /// Asks the user while all servers are stopped. `task` says what to do first. If the callback
+    /// is empty, a run that would have to wait refuses before anything stops.
+    std::function<bool(const QString &task, const QString &question)> askInPause = {};
     /// Receives the state of all nodes whenever it changes.
     std::function<void(const QList<NodeProgress> &nodes)> reportProgress = {};
     /// Receives the translated title of each phase that begins, such as "Checking the hosts".

@@ -16,6 +16,7 @@ QList<ClusterChange> changesWithThisRun(const DeploymentRun &run)
 {
     ClusterChange change = changeOfReview(run.result.review.value_or(Review()), run.input.plan);
     change.id = run.outline.deployment;
+    change.reason = run.input.reason;
     for (const QString &node : std::as_const(change.installedNodes)) {
         if (run.comparison.pending.value(node).cloneOrigin && !change.changedNodes.contains(node))
             change.changedNodes.append(node);

@@ -67,6 +67,8 @@ Review beginReview(DeploymentRun &run, bool isFilesOnly);
 void confirmReview(DeploymentRun &run, const Review &review);
 /// Returns the names of the passwords that get another value on a deployed node.
 QStringList replacedPasswordNames(const DeploymentRun &run);
+/// Returns the present passwords of the first node that gets another one.
+Secrets replacedPasswords(const DeploymentRun &run);
 /// Declines the run unless the user accepts all of DeploymentResult::failedTests.
 void declineUnlessFailuresAreAccepted(DeploymentRun &run);
 

@@ -2,6 +2,7 @@
 
 #include "base/pack/homeinmemory.h"
 #include "base/pack/packfiles.h"
+#include "setup/change/secretchoice.h"
 #include "setup/change/settingrisks.h"
 
 namespace das {
@@ -120,6 +121,18 @@ QStringList replacedPasswordNames(const DeploymentRun &run)
             names += pending.changes.effects.changedPasswordNames;
     }
     return names;
+}
+
+Secrets replacedPasswords(const DeploymentRun &run)
+{
+    for (const Baseline &baseline : run.baselines) {
+        if (run.comparison.pending.value(baseline.node.id)
+                .changes.effects.changedPasswordNames.isEmpty())
+            continue;
+        if (const Result<NodeFiles> files = openBaseline(baseline, *run.input.profile))
+            return installedPasswords(run.input, baseline.node, files->current());
+    }
+    return {};
 }
 
 void declineUnlessFailuresAreAccepted(DeploymentRun &run)

@@ -273,8 +273,8 @@ void finishRun(DeploymentRun &run, const std::optional<QStringList> &records,
 QByteArray bundleArchive(const DeploymentRun &run, const QString &node, RestartNeed restartNeed,
                          BundleContents contents)
 {
-    const BundleStamp stamp{run.outline.deployment, run.identity.id(), run.identity.author(),
-                            run.agreement.clusterId, restartNeed};
+    const BundleStamp stamp{run.outline.deployment,  run.identity.id(), run.identity.author(),
+                            run.agreement.clusterId, restartNeed,       run.input.reason};
     const NodeBundles bundles(*run.input.profile, run.input.plan, run.folderChanges, run.readiness);
     QStringList pathsForCheck{kRecordPath, kChecksumsPath};
     for (const BundleFile &script : nodeScriptFiles())

@@ -115,6 +115,17 @@ QStringList tryChangedPasswords(const PasswordChange &change, Readiness &readine
     return refusals;
 }
 
+QStringList refusalsOfPasswords(const QStringList &names, const ProbeInput &input,
+                                const CancelCheck &isCancelled)
+{
+    QStringList refusals;
+    if (names.contains(kDatabasePasswordName))
+        refusals += trySignIn(ServiceId::Databases, input, isCancelled).refusals;
+    if (names.contains(kSvnPasswordName))
+        refusals += trySignIn(ServiceId::Subversion, input, isCancelled).refusals;
+    return refusals;
+}
+
 QStringList failuresAgainstChange(const PasswordChange &change, Readiness &readiness,
                                   const CancelCheck &isCancelled)
 {

@@ -21,6 +21,10 @@ struct PasswordChange {
 QStringList tryChangedPasswords(const PasswordChange &change, Readiness &readiness,
                                 const CancelCheck &isCancelled);
 
+/// Signs in with the passwords `names` of `input`, and returns a sentence for each refusal.
+QStringList refusalsOfPasswords(const QStringList &names, const ProbeInput &input,
+                                const CancelCheck &isCancelled);
+
 /// Calls tryChangedPasswords(), and returns its refusals after the earlier tests that still count
 /// as failed.
 QStringList failuresAgainstChange(const PasswordChange &change, Readiness &readiness,

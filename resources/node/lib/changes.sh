@@ -405,9 +405,13 @@ is_copy_of_jar() { # PATH JAR
 # if format 1 of the record knows the setting.
 #
 # TRIGGER says which changes are a risk, and SCOPE on which nodes; see is_triggered and is_in_scope below.
+#
+# The lines "value KEY TITLE TEXT" have the plan in the words of the sender, and without the values that are not set.
+# If some of them differ, they name the change. A setting is then named only if it tells more than they do.
 
-# Prints "RESTART RISK TEXT" for each setting that `changes` changes, with - for no risk. An installation goes from the
-# record EARLIER to LATER, and an undo goes back. The awk program reads lines such as these:
+# Prints "RESTART RISK TEXT" for each setting that `changes` changes, with - for no risk. TEXT is empty if a value names
+# the change, and RESTART is - for such a value. An installation goes from the record EARLIER to LATER, and an undo
+# goes back. The awk program reads lines such as these:
 #
 #   earlier, later   follows 20270104T091502114Z
 #                    setting eventStore/keepDays<TAB>Days to keep events<TAB>forever<TAB>30<TAB>text<TAB>yes<TAB>...
@@ -456,6 +460,15 @@ print_changed_settings() { # EARLIER LATER
             }
             if (file[name] != field[8])
                 file[name] = "-"
+        }
+        part != "findings" && $1 == "value" {
+            split(substr($0, length("value ") + 1), field, "\t")
+            if (!(field[1] in title)) {
+                keys[++key_count] = field[1]
+                title[field[1]] = field[2]
+            }
+            plan_value[part, field[1]] = field[3]
+            has_values[part] = 1
         }
         part == "later" && $1 == "risk" {
             split(substr($0, length("risk ") + 1), field, "\t")
@@ -565,19 +578,45 @@ print_changed_settings() { # EARLIER LATER
 
         # Several databases can have the same setting, which is printed once.
         function report(name, risk_name, text,    line) {
-            line = restart[name] " " risk_name " " label[name] ": " text
+            line = restart[name] " " risk_name " " (text == "" ? "" : label[name] ": " text)
             if (!is_printed[line]++)
                 print line
         }
 
-        function report_change(name,    i) {
+        # Returns true if somebody had edited the value of the setting before the bundle LATER was made.
+        function was_edited(name) {
+            return knows_earlier_files && before["later", name] "" != after["earlier", name] ""
+        }
+
+        function report_change(name,    i, text) {
+            text = describe(name)
             for (i = 1; i <= rule_count; i++) {
                 if (rule_name[i] == risk[name] && is_in_scope(rule_scope[i]) && is_triggered(rule_trigger[i])) {
-                    report(name, risk[name], describe(name) "    " rule_text[i])
+                    if (kind[name] == "text" && (label[name] in value_change) && !was_edited(name)) {
+                        text = value_change[label[name]]
+                        is_named_with_risk[label[name]] = 1
+                    }
+                    report(name, risk[name], text "    " rule_text[i])
                     return
                 }
             }
-            report(name, "-", describe(name))
+            report(name, "-", (kind[name] == "text" && value_count > 0 && !was_edited(name)) ? "" : text)
+        }
+
+        function value_of_plan(record, key) {
+            return ((record, key) in plan_value) ? plan_value[record, key] "" : "not set"
+        }
+
+        # Sets `value_change` for the title of each value that differs, and lists those in `changed_titles`.
+        function compare_values(    i, earlier, later) {
+            for (i = 1; i <= key_count; i++) {
+                earlier = value_of_plan("earlier", keys[i])
+                later = value_of_plan("later", keys[i])
+                if (earlier == later)
+                    continue
+                changed_titles[++value_count] = title[keys[i]]
+                value_change[title[keys[i]]] = (command == "undo") ? later " -> " earlier : earlier " -> " later
+            }
         }
 
         # No record shows what somebody has put into a file by hand. If that can be a value whose loss is a risk on
@@ -598,9 +637,14 @@ print_changed_settings() { # EARLIER LATER
             knows_earlier_files = id["earlier"] == "" ||
                 (follows == id["earlier"] && source["earlier"] != source["later"])
             has_other_salt = !knows_earlier_files && domain["earlier"] != domain["later"]
+            if (has_values["earlier"] && has_values["later"])
+                compare_values()
             for (n = 1; n <= name_count; n++)
                 if (!report_edited_file(names[n]) && changes(names[n]))
                     report_change(names[n])
+            for (n = 1; n <= value_count; n++)
+                if (!(changed_titles[n] in is_named_with_risk))
+                    print "- -", changed_titles[n] ": " value_change[changed_titles[n]]
         }' part=later "$2" part=earlier "$earlier_record" part=findings -
 }
 
@@ -623,10 +667,11 @@ review_settings() { # EARLIER LATER [ACCEPT_NAME]
     fi
     while read -r restart risk text; do
         case $restart:$settings_restart in
+        -:*) ;;
         all:* | yes:no | *:) settings_restart=$restart ;;
         esac
         if [ "$risk" = - ]; then
-            [ -n "$is_brief" ] || say "  $text"
+            [ -n "$is_brief" ] || [ -z "$text" ] || say "  $text"
             continue
         fi
         risk=${3:-$risk}

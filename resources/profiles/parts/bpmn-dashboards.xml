@@ -5,9 +5,9 @@
     <read id="bpmn.user" file="bps-analytics.xml" at="/BPSAnalytics/AnalyticServer/Username" optional="true"/>
     <file path="${product.configuration}/bps-analytics.xml" kind="xml" optional="true">
         <set id="bpmn.url" at="/BPSAnalytics/AnalyticServer/DASServerUrl" value="https://localhost:${node.httpsPort}"
-             when="node.servesOwnBpmnDashboards" effect="next-start" why="The BPMN dashboards call their own server"/>
+             when="node.servesOwnBpmnDashboards" restart="none" why="The BPMN dashboards call their own server"/>
         <set id="bpmn.password" subject="admin-password" at="/BPSAnalytics/AnalyticServer/Password" value="${admin.password}" secret="true"
-             when="admin.setsPassword admin.isUsedByBpmnDashboards" effect="next-start"
+             when="admin.setsPassword admin.isUsedByBpmnDashboards" restart="none"
              why="The BPMN dashboards sign in as the administrator"/>
     </file>
 </part>

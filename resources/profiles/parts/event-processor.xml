@@ -24,7 +24,7 @@
              when="node.isHaWorker !node.isInHa" why="The original 11000 is also the port of the Spark worker"/>
         <set id="ha.persistence" feature="ha-mode" at="/eventProcessorConfiguration/mode[@name='HA']/persistence/@enable" value="${eventProcessor.persistence}" default="false"
              when="node.isHaWorker product.hasHaPersistence" why="Persists event-processing state"
-             trimmed="true" issue="import.ha.persistence" what="the persistence of HA mode"/>
+             trimmed="true" issue="import.ha.persistence" what="the persistence of HA mode" setting="eventProcessor/persistence"/>
         <set id="ha.distributedOff" feature="ha-mode" at="/eventProcessorConfiguration/mode[@name='Distributed']/@enable" value="false" default="false"
              why="Requires a Storm cluster"/>
         <set id="single.haOff" at="/eventProcessorConfiguration/mode[@name='HA']/@enable" value="false" default="false" when="!node.isHaWorker !node.isPresenter"

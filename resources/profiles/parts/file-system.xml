@@ -28,12 +28,12 @@
         </ensure>
         <uncomment id="hdfsFs.url" part-of="hdfsFs" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='${hdfs.urlProperty}']/value"
                    value="${eventStore.hdfs}" when="eventStore.isHBase fileSystem.isOpen" why="The NameNode of HDFS"
-                   trimmed="true" issue="import.hdfs.url" what="the HDFS address"/>
+                   trimmed="true" issue="import.hdfs.url" what="the HDFS address" setting="eventStore/hdfs"/>
         <uncomment id="hdfsFs.nameNodes" part-of="hdfsFs" for-each="hdfs.nameNodeProperties" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='${item.name}']/value"
              value="${item.value}" when="eventStore.isHBase fileSystem.isOpen" why="The nodes follow a failover of the NameNode"/>
         <uncomment id="hdfsFs.dataDir" part-of="hdfsFs" at="/datasources-configuration/datasources/datasource[name='${hdfs.source}']/definition/configuration/property[name='dfs.data.dir']/value"
                    value="${eventStore.dfsDataDir}" when="eventStore.isHBase fileSystem.isOpen eventStore.dfsDataDir" why="The data folder"
-                   trimmed="true" issue="import.hdfs.folder" what="the HDFS data folder"/>
+                   trimmed="true" issue="import.hdfs.folder" what="the HDFS data folder" setting="eventStore/dfsDataDir"/>
         <set id="fileSystemDb.url" at="/datasources-configuration/datasources/datasource[name='WSO2_ANALYTICS_FS_DB']/definition/configuration/url"
              value="${eventStore.url}" when="eventStore.isDatabase eventStore.isPlanned fileSystem.isOpen" why="The index data is in a database"/>
         <set id="fileSystemDb.user" at="/datasources-configuration/datasources/datasource[name='WSO2_ANALYTICS_FS_DB']/definition/configuration/username"

@@ -3,6 +3,6 @@
 <part>
     <file path="${product.launcher}" kind="shell" when="node.heapSize" optional="true">
         <java-option id="launcher.heapSize" unset="${product.heapSize}"
-                     at="-Xmx" value="${node.heapSize}" why="The most memory that the server may use"/>
+                     at="-Xmx" value="${node.heapSize}" why="The most memory that the server may use" setting="node/heapSize"/>
     </file>
 </part>

@@ -4,6 +4,6 @@
 <part>
     <file path="${product.configuration}/tomcat/catalina-server.xml" kind="xml" when="balancer.configuresNode" optional="true">
         <set id="balancer.port" unset="" at="/Server/Service/Connector[@SSLEnabled='true']/@proxyPort" value="${balancer.port}"
-             why="Links use the port of the load balancer"/>
+             why="Links use the port of the load balancer" setting="cluster/publicPort" label="Port of the load balancer"/>
     </file>
 </part>

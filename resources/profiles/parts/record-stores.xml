@@ -58,8 +58,8 @@
 ]]>
         </ensure>
         <uncomment id="hbaseDb.master" part-of="hbaseDb" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='hbase.master']/value"
-                   value="${eventStore.hbaseMaster}" when="eventStore.isHBase eventStore.hbaseMaster" why="The HBase master" effect="next-start"
-                   trimmed="true" issue="import.hbase.master" what="the HBase master"/>
+                   value="${eventStore.hbaseMaster}" when="eventStore.isHBase eventStore.hbaseMaster" why="The HBase master" restart="none"
+                   trimmed="true" issue="import.hbase.master" what="the HBase master" setting="eventStore/hbaseMaster"/>
         <uncomment id="hbaseDb.quorum" part-of="hbaseDb" at="/datasources-configuration/datasources/datasource[name='${hbase.source}']/definition/configuration/property[name='hbase.zookeeper.quorum']/value"
                    value="${eventStore.zookeeperQuorum}" default="localhost" when="eventStore.isHBase" why="The ZooKeeper quorum of HBase"
                    trimmed="true" issue="import.hbase.quorum" what="the ZooKeeper quorum"/>

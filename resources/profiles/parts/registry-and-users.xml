@@ -214,7 +214,7 @@
         </ensure>
         <set id="registry.mount.governance.kind" part-of="registry.mount.governance" unset="virtual" at="/wso2registry/mount[@path='/_system/governance']/@overwrite"
              value="${mount.overwrite}" when="registry.isPlanned registry.hasMountKind" why="How the local governance registry is replaced"
-             stock="" effect="next-start"/>
+             stock="" restart="none"/>
         <ensure id="registry.mount.config" at="/wso2registry/mount[@path='/_system/config']"
                 after="/wso2registry/mount[@path='/_system/governance']" once="true" when="registry.isPlanned"
                 why="All nodes share one config registry">
@@ -229,10 +229,10 @@
              value="${configMount.instance}" when="registry.isPlanned" why="The database of the config registry"/>
         <set id="registry.mount.config.target" part-of="registry.mount.config" unset="/_system/config" at="/wso2registry/mount[@path='/_system/config']/targetPath"
              value="${configMount.target}" when="registry.isPlanned registry.hasConfigPath" why="The path of the config registry"
-             issue="import.mount.target" what="the target of the mount"/>
+             issue="import.mount.target" what="the target of the mount" setting="registry/configPath"/>
         <set id="registry.mount.config.kind" part-of="registry.mount.config" unset="virtual" at="/wso2registry/mount[@path='/_system/config']/@overwrite"
              value="${mount.overwrite}" when="registry.isPlanned registry.hasMountKind" why="How the local config registry is replaced"
-             stock="" effect="next-start"/>
+             stock="" restart="none"/>
     </file>
     <file path="${product.configuration}/user-mgt.xml" kind="xml">
         <set id="users.dataSource" at="/UserManager/Realm/Configuration/Property[@name='dataSource']"

@@ -4,7 +4,7 @@
 <part>
     <file path="${product.configuration}/data-bridge/data-bridge-config.xml" kind="xml" when="cluster.failoverSeconds node.isHaWorker" optional="true">
         <ensure id="thrift.startDelay" at="/dataBridgeConfiguration/dataReceiver[@name='Thrift']/config[@name='waitingTimeInMilliSeconds']"
-                after="/dataBridgeConfiguration/dataReceiver[@name='Thrift']/config[@name='sslPort']" once="true" effect="next-start"
+                after="/dataBridgeConfiguration/dataReceiver[@name='Thrift']/config[@name='sslPort']" once="true" restart="none"
                 why="Clients stay with the other receiver while this one starts">
             <![CDATA[
 <config name="waitingTimeInMilliSeconds">60000</config>

@@ -4,6 +4,7 @@
 <part>
     <file path="${product.configuration}/etc/tasks-config.xml" kind="xml" when="!cluster.isStandalone">
         <set id="tasks.serverCount" at="/tasks-configuration/taskServerCount" value="${tasks.serverCount}" when="tasks.isTooHigh"
-             why="The server waits for this many nodes" effect="next-start" trimmed="true" issue="import.tasks.count"/>
+             why="The server waits for this many nodes" restart="none" trimmed="true" issue="import.tasks.count"
+             setting="cluster/taskServers" label="Task servers"/>
     </file>
 </part>

@@ -12,6 +12,8 @@
 
 #include <QTest>
 
+#include <algorithm>
+
 using namespace Qt::StringLiterals;
 
 namespace das::tst_recordedchanges {
@@ -115,11 +117,14 @@ QStringList optionsFor(const QList<Risk> &risks)
 } // namespace
 
 /// Changes each key of a running pair in turn. goldens/changes.txt has what the three ways to
-/// deploy then say: the lines that name the change, the restart and the confirmations.
+/// deploy then say: the lines that name the change, the restart and the confirmations. The window,
+/// the runbook and the node must agree on them.
 class TestRecordedChanges : public QObject, private test::SingleServerFixture {
     Q_OBJECT
 
     QString m_record;
+    QString m_changeName;
+    QStringList m_disagreements;
 
     QString runShell(const QString &script) const
     {
@@ -183,6 +188,36 @@ class TestRecordedChanges : public QObject, private test::SingleServerFixture {
                         "sh bundle/das-setup/node.sh install --check --home home"_s);
     }
 
+    /// Notes where the `lines` of node1 differ from the window's `review` or the runbook's `work`.
+    void compareWithNode(const Review &review, const RemainingWork &work, const QStringList &lines)
+    {
+        const auto expect = [this](bool agrees, const QString &subject) {
+            if (!agrees)
+                m_disagreements.append(m_changeName + u": "_s + subject);
+        };
+        for (const SettingChange &setting : review.settings) {
+            const bool isOfOtherNode =
+                setting.key.startsWith("nodes/"_L1) && !setting.key.startsWith("nodes/node1/"_L1);
+            expect(work.change.describe().contains(setting.text()), u"the runbook's words"_s);
+            expect(isOfOtherNode ||
+                       !lines.filter(setting.text().replace(u"→"_s, u"->"_s)).isEmpty(),
+                   u"the node's words"_s);
+        }
+        expect(lines.filter(u"must restart"_s).isEmpty() !=
+                   work.change.changedNodes.contains("node1"_L1),
+               u"the restart"_s);
+        QStringList asked = lines.filter(QRegularExpression(u"^--accept "_s))
+                                .value(0)
+                                .split(u' ', Qt::SkipEmptyParts);
+        asked.removeAll(u"--accept"_s);
+        QStringList announced = work.change.risksOnNodes;
+        if (m_changeName == "renamed node"_L1)
+            expect(announced.removeOne(u"other-node"_s), u"the confirmation of node2"_s);
+        expect(std::ranges::is_permutation(asked, announced), u"the confirmations"_s);
+        for (const QString &name : std::as_const(asked))
+            expect(riskNamed(name).has_value(), u"das-setup --accept "_s + name);
+    }
+
     void recordBundles(const DeploymentInput &input)
     {
         const Result<BundleReview> review = reviewBundles(input, path(u"zips"_s));
@@ -203,6 +238,8 @@ class TestRecordedChanges : public QObject, private test::SingleServerFixture {
             uR"(^  |    .*(?= \[)|^Nothing was changed.*with: | \[not-accepted\])"_s);
         lines.removeIf([](const QString &line) { return line.contains(routine); });
         note(u"node1"_s, lines.replaceInStrings(explanation, {}));
+        if (!review->review.hasRefusedNodes())
+            compareWithNode(review->review, work, lines);
     }
 
     void recordRuns(const DeploymentInput &input)
@@ -255,6 +292,7 @@ private slots:
     {
         const test::StandInServer server(path(u"home"_s));
         for (const PlanChange &change : allChanges()) {
+            m_changeName = change.name;
             m_record += change.name + u'\n';
             const QList<Issue> issues = validate(change.plan, profileById(m_plan.product));
             if (const auto error = std::ranges::find(issues, Severity::Error, &Issue::severity);
@@ -268,6 +306,7 @@ private slots:
         const QString file = test::testSourcesFolder() + u"/goldens/changes.txt"_s;
         if (qEnvironmentVariableIsSet("DAS_SETUP_RECORD"))
             QVERIFY_OK(writeFile(file, m_record.toUtf8(), kPublicFileMode));
+        QCOMPARE(m_disagreements.join(u"; "_s), QString());
         QCOMPARE(m_record.split(u'\n'), QString::fromUtf8(readFile(file).value()).split(u'\n'));
     }
 };

@@ -243,7 +243,7 @@ private slots:
 
     void new_node_joins_without_a_restart()
     {
-        changeFileOnAllNodes({u"axis2.xml"_s, EditEffect::NextStart});
+        changeFileOnAllNodes({u"axis2.xml"_s, RestartNeed::None});
         addNode(u"i2"_s, Role::Indexer, u"192.0.2.14"_s);
         QCOMPARE(describeBatches(currentSchedule()), u"install r1 r2 i1 i2, start i2"_s);
         QVERIFY(!currentSchedule().stopsServers);
@@ -374,14 +374,14 @@ private slots:
     void new_database_password_cannot_be_rolling()
     {
         m_input.isRolling = true;
-        changeFileOnAllNodes({u"master-datasources.xml"_s, EditEffect::NeedsRestart, true});
+        changeFileOnAllNodes({u"master-datasources.xml"_s, RestartNeed::ThisServer, true});
         QCOMPARE(describeBatches(currentSchedule()), u"install r1 r2 i1, "_s + kFullStop);
     }
 
     void change_that_splits_a_running_cluster_cannot_be_rolling()
     {
         m_input.isRolling = true;
-        changeFileOnAllNodes({u"axis2.xml"_s, EditEffect::SplitsCluster});
+        changeFileOnAllNodes({u"axis2.xml"_s, RestartNeed::AllServersTogether});
         QCOMPARE(describeBatches(currentSchedule()), u"install r1 r2 i1, "_s + kFullStop);
     }
 

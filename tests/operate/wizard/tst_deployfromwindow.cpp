@@ -205,7 +205,7 @@ private slots:
         fixture.driver.waitForDetail(u"Spark can lose its application"_s);
         QVERIFY(
             fixture.driver.find(u"restartOrder"_s)->accessibleName().startsWith(u"dashboard, "_s));
-        fixture.driver.showTab(ReviewTab::Summary);
+        fixture.driver.showTab(ReviewTab::Change);
         QVERIFY2(fixture.detail().contains(u"Restarts, because its files have changed"_s),
                  qPrintable(fixture.detail()));
         fixture.driver.saveScreenshot(u"ssh-restarts"_s);

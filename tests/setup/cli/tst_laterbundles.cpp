@@ -89,14 +89,88 @@ private slots:
         m_plan = samplePlan(Pattern::MinimumHa, kSamplePackProductId);
         m_plan.source = writeSamplePack(m_folder->path()).value();
         m_plan.deploymentSync.url = u"svn://svn.invalid/das"_s; // A new password is tried there.
-        bundle({}, {"the bundles of", "nothing was compared"});
+        bundle({}, {"the bundles of", "--previous"});
     }
 
-    void new_output_folder_says_that_nothing_was_compared()
+    void existing_cluster_is_not_new_in_another_folder()
     {
-        m_plan.security.adminPasswordExists = true;
-        bundle({}, {"nothing was compared"});
-        run({u"bundle"_s, u"--out"_s, path(u"other"_s)}, {"nothing was compared"}, {});
+        m_plan = planFromJson(readFile(path(u"plan.dasplan"_s)).value(), {}).value();
+        QVERIFY(m_plan.cluster.exists);
+        bundle({"Nothing differs"}, {"--previous"});
+        run({u"bundle"_s, u"--out"_s, path(u"other"_s)},
+            {"any setting may change", "Find out what changes", "Stop all nodes", "--previous"},
+            {"Creates the databases"});
+    }
+
+    void any_zip_of_the_last_set_shows_the_change()
+    {
+        useSevenNodes();
+        bundle({}, {});
+        const auto bundleAfter = [this](const QString &zip) {
+            return QStringList{u"bundle"_s,      u"--dry-run"_s,  u"--out"_s,
+                               path(u"other"_s), u"--previous"_s, path(zip)};
+        };
+        m_plan.cluster.exists = true;
+        m_plan.nodes.last().heapSize = u"3g"_s;
+        run(bundleAfter(u"out/receiver1.zip"_s),
+            {"Heap size (dashboard): not set → 3g", "Restart dashboard"},
+            {"Stop all nodes", "missing or damaged"});
+        qputenv("DAS_SETUP_MYSQL_PASSWORD", "next-secret");
+        m_plan.nodes.removeIf([](const NodePlan &node) { return node.id == "indexer2"_L1; });
+        run(bundleAfter(u"out/indexer2.zip"_s),
+            {"Removed node: indexer2", "database password changes", "--accept service-password"},
+            {"missing or damaged"});
+    }
+
+    void previous_zip_must_be_a_bundle_of_the_cluster()
+    {
+        const auto refusal = [this](const QString &zip) {
+            std::ignore = writeFile(path(u"plan.dasplan"_s), planToJson(m_plan), kPublicFileMode);
+            const test::CliRun result =
+                test::runCliCommand({u"bundle"_s, path(u"plan.dasplan"_s), u"--out"_s,
+                                     path(u"other"_s), u"--previous"_s, zip});
+            return result.exitCode == ExitDone ? QByteArray() : result.err;
+        };
+        QVERIFY(refusal(m_plan.source).contains("no node bundle"));
+        m_plan.cluster.domain = u"other.domain"_s;
+        for (NodePlan &node : m_plan.nodes)
+            node.ip.replace("192.0.2."_L1, "198.51.100."_L1);
+        QVERIFY(refusal(path(u"out/node1.zip"_s)).contains("another cluster"));
+        QVERIFY(!QFile::exists(path(u"other"_s)));
+    }
+
+    void added_node_replaces_no_database()
+    {
+        useSevenNodes();
+        const NodePlan added = m_plan.nodes.takeAt(5);
+        bundle({}, {});
+        m_plan.nodes.append(added);
+        bundle({"New node: indexer2"}, {"replaces", "--accept"});
+    }
+
+    void renamed_node_needs_a_confirmation_and_no_restart()
+    {
+        m_plan.nodes.last().id = u"second"_s;
+        bundle({"Node name: node2 → second", "second.zip goes to the folder of node2",
+                "--accept other-node", "needs no restart"},
+               {"New node", "Removed node", "Stop all nodes"});
+    }
+
+    void reason_is_kept_by_the_runbook_and_the_record()
+    {
+        m_plan.nodes.last().heapSize = u"3g"_s;
+        run({u"bundle"_s, u"--out"_s, path(u"out"_s), u"--reason"_s, u"CHG-1 <b>\n{{x}}"_s}, {},
+            {});
+        const QByteArray shown = "Reason: CHG-1 &lt;b&gt; {{x}}";
+        QVERIFY(readFile(path(u"out/cluster/runbook.html"_s)).value().contains(shown));
+        QCOMPARE(parseNodeRecord(
+                     bytesOrEmpty(*openZipPack(path(u"out/node1.zip"_s)).value(), kRecordPath))
+                     .value()
+                     .reason,
+                 u"CHG-1 <b> {{x}}"_s);
+        m_plan.nodes.last().heapSize = u"4g"_s;
+        bundle({}, {});
+        QVERIFY(earlierChanges(u"out"_s).toUtf8().contains(shown));
     }
 
     void pack_that_is_the_folder_of_a_node_gives_the_others_none_of_its_settings()

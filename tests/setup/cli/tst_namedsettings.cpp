@@ -92,7 +92,8 @@ private slots:
         m_plan.eventStore.eventRetentionDays = 30;
         m_plan.nodes[0].heapSize = u"3g"_s;
         createBundle();
-        const QByteArrayList lines{"This bundle changes node1:\n", "  Heap size: 2g -> 3g\n",
+        const QByteArrayList lines{"This bundle changes node1:\n",
+                                   "  Heap size (node1): 2g -> 3g\n",
                                    "  Days to keep events: forever -> 30    Older events will be "
                                    "deleted, and on DAS also the older results of Spark scripts. "
                                    "[purging]\n",
@@ -106,7 +107,8 @@ private slots:
         QVERIFY(purges());
         verify(install(), 0, {}, {"changes node1"});
         verify(undo(), 0,
-               {"This undo changes node1:\n", "Heap size: 3g -> 2g\n", "events: 30 -> forever\n"});
+               {"This undo changes node1:\n", "Heap size (node1): 3g -> 2g\n",
+                "events: 30 -> forever\n"});
     }
 
     void undo_after_a_skipped_set_asks_before_it_turns_purging_on_data()
@@ -173,7 +175,9 @@ private slots:
         installAndStart();
         m_plan.cluster.domain = u"other.domain"_s;
         const CliRun bundle = run(u"bundle"_s, {u"--out"_s, path(u"zips"_s)});
-        verify(bundle, ExitDone, {}, {"service-password"}); // The sender can compare them.
+        // The sender can compare them, and knows that the node cannot.
+        verify(bundle, ExitDone, {"--accept other-node --accept service-password"},
+               {"password changes", "Otherwise, create"});
         createBundle();
         verify(install(u"--accept other-node"_s), 2,
                {"Database password: cannot be compared, because the cluster domain changes",
@@ -218,13 +222,25 @@ private slots:
         verify(run(u"deploy"_s, local), ExitDone);
         m_plan.eventStore.eventRetentionDays = 3;
         verify(run(u"deploy"_s, local), ExitUsage, {"older than 3 days", "--yes"});
-        verify(deploy(), ExitDone);
+        verify(run(u"deploy"_s, local + QStringList{u"--accept"_s, u"time-zone"_s}), ExitUsage,
+               {"--yes"});
+        verify(run(u"deploy"_s, local + QStringList{u"--accept"_s, u"purging"_s}), ExitDone);
         qputenv(kDatabasePasswordVariable, "another-one");
         verify(run(u"deploy"_s, local), ExitUsage, {"database password changes", "--yes"});
         QVERIFY(!hasPassword("another-one"));
         verify(deploy(), ExitDone);
         verify(run(u"undo"_s, local), ExitUsage, {"database password changes", "--yes"});
         QVERIFY(hasPassword("another-one"));
+    }
+
+    void both_programs_take_both_names_for_the_undo_of_a_first_installation()
+    {
+        createBundle();
+        verify(install(), 0);
+        verify(undo(u"--accept remove-cluster"_s), 0);
+        verify(deploy(), ExitDone);
+        verify(run(u"undo"_s, {u"--local"_s, u"--accept"_s, u"removal"_s}), ExitDone);
+        QVERIFY(!QFile::exists(path(u"home/das-setup/node.txt"_s)));
     }
 
     void undo_in_folders_asks_before_it_leaves_a_database()

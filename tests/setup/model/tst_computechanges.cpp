@@ -82,14 +82,14 @@ private slots:
         const ClusterPlan plan = samplePlan(Pattern::FullyDistributed, kProduct);
         const Result<ChangeSet> changes = changesForNode(plan, u"receiver1"_s, *samplePack());
         QVERIFY(changes.has_value());
-        QMap<QString, EditEffect> effectByEditId;
+        QMap<QString, RestartNeed> needByEditId;
         for (const FileChange &file : changes->files) {
             for (const Change &change : file.changes)
-                effectByEditId.insert(change.editId, change.effect);
+                needByEditId.insert(change.editId, change.restartNeed);
         }
-        QCOMPARE(effectByEditId.value(u"clustering.members"_s), EditEffect::NextStart);
-        QCOMPARE(effectByEditId.value(u"clustering.domain"_s), EditEffect::SplitsCluster);
-        QVERIFY(effectByEditId.keys(EditEffect::NeedsRestart).contains(u"clustering.host"_s));
+        QCOMPARE(needByEditId.value(u"clustering.members"_s), RestartNeed::None);
+        QCOMPARE(needByEditId.value(u"clustering.domain"_s), RestartNeed::AllServersTogether);
+        QVERIFY(needByEditId.keys(RestartNeed::ThisServer).contains(u"clustering.host"_s));
     }
 
     void failover_time_is_written_to_new_or_existing_hazelcast_properties()

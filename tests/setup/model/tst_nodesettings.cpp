@@ -4,6 +4,7 @@
 #include "base/support/sha256.h"
 #include "setup/change/nodesettings.h"
 #include "setup/change/planapplier.h"
+#include "setup/change/settingrisks.h"
 #include "support/standinpack.h"
 #include "support/testmain.h"
 
@@ -94,9 +95,12 @@ private slots:
         }
         QCOMPARE(unnamed.join(u' '), QString());
         QCOMPARE_GT(named.size(), 20);
-        for (const RecordedSetting &setting : before.settings)
+        for (const RecordedSetting &setting : before.settings) {
             QVERIFY2(!setting.label.isEmpty() && setting.label != setting.name,
                      qPrintable(setting.name));
+            QVERIFY2(setting.risk.isEmpty() || allSettingRisks().contains(setting.risk),
+                     qPrintable(setting.name));
+        }
     }
 
     void every_node_has_a_line_for_every_setting()
@@ -110,8 +114,7 @@ private slots:
             return names;
         };
         QStringList names = namesFor(Pattern::FullyDistributed, u"wso2das-3.0.0"_s);
-        QCOMPARE(namesFor(Pattern::MinimumHa, u"wso2ei-6.1.1"_s), names);
-        QCOMPARE(namesFor(Pattern::MinimumHa, u"wso2am-analytics-2.2.0"_s), names);
+        QCOMPARE(namesFor(Pattern::MinimumHa, u"wso2das-3.0.0"_s), names);
         QCOMPARE(names.removeDuplicates(), 0);
     }
 

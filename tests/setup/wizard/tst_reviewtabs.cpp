@@ -4,6 +4,7 @@
 #include "frame/session/generatedpasswords.h"
 #include "frame/widgets/pagebody.h"
 #include "setup/deploy/readinesspanel.h"
+#include "setup/diagram/diagramview.h"
 #include "support/clirun.h"
 #include "support/pagewalker.h"
 #include "support/resultmacros.h"
@@ -292,7 +293,7 @@ private slots:
         review.driver.waitForDetail(u"Database driver and Subversion client"_s);
     }
 
-    void page_opens_on_what_is_missing_or_the_drawing_or_the_summary()
+    void page_opens_on_what_is_missing_or_the_drawing_or_the_change()
     {
         SampleReview review;
         test::WizardDriver &driver = review.driver;
@@ -314,10 +315,10 @@ private slots:
         review.createBundles();
         review.session.update({},
                               [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 3; });
-        QTRY_COMPARE_WITH_TIMEOUT(review.tabs(), u"[Summary], Drawing, 7 changed files"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(review.tabs(), u"[Change], 7 changed files"_s,
                                   kBackgroundWorkTimeoutMs);
         driver.wizard().resize(1024, 700);
-        for (const ReviewTab tab : {ReviewTab::Summary, ReviewTab::Drawing, ReviewTab::Files}) {
+        for (const ReviewTab tab : {ReviewTab::Change, ReviewTab::Files}) {
             driver.showTab(tab);
             QTRY_VERIFY(test::isWhollyInSight(driver.find(u"lossText"_s)));
         }
@@ -383,6 +384,87 @@ private slots:
             consent->setChecked(true);
         review.createBundles();
         QCOMPARE(review.driver.headline(), u"7 bundles with %1 changes"_s.arg(count));
+    }
+
+    void change_is_drawn_with_its_cost_and_takes_a_reason()
+    {
+        SampleReview review;
+        test::WizardDriver &driver = review.driver;
+        driver.usePackThatNeedsNoJars();
+        review.openWithPasswords();
+        QVERIFY(!driver.find(u"changeCosts"_s)->isVisible());
+        review.createBundles();
+        review.session.update({}, [](ClusterPlan &plan) {
+            plan.connection().host = u"192.0.2.54"_s;
+            plan.cluster.failoverSeconds = 30;
+            plan.nodes[3].heapSize = u"3g"_s;
+            NodePlan &indexer = plan.nodes[5];
+            indexer.id = indexer.database = u"indexer3"_s;
+            indexer.ip = u"192.0.2.27"_s;
+            indexer.hostName.replace(u'2', u'3');
+            indexer.managementHostName.replace(u'2', u'3');
+            indexer.home.replace("indexer2"_L1, "indexer3"_L1);
+        });
+        QTRY_VERIFY_WITH_TIMEOUT(driver.find(u"changeCosts"_s)
+                                     ->accessibleDescription()
+                                     .contains(u"Data must be copied"_s),
+                                 kBackgroundWorkTimeoutMs);
+        review.waitUntilReady();
+        QVERIFY(driver.find(u"changeCosts"_s)
+                    ->accessibleDescription()
+                    .contains(u"whole cluster pauses"_s));
+        const auto *view = driver.find<DiagramView>(u"topologyView"_s);
+        QCOMPARE(view->card(u"node:indexer3"_s).label, u"indexer3, New"_s);
+        QCOMPARE(view->card(u"removed:indexer2"_s).label, u"indexer2, Removed"_s);
+        QCOMPARE(view->card(u"node:analyzer1"_s).label, u"analyzer1"_s);
+        QVERIFY(view->card(u"node:analyzer2"_s)
+                    .details.contains(u"Heap size (analyzer2): not set → 3g"_s));
+        QVERIFY(view->card(kDatabaseCardId)
+                    .details.contains(u"Database host: 192.0.2.53 → 192.0.2.54"_s));
+        QVERIFY(view->diagram().description.contains(
+            u"Whole cluster: Failover time in seconds: 20 → 30"_s));
+        const QString losses = driver.find<QLabel>(u"lossText"_s)->text();
+        QCOMPARE(losses.count(u" replaces "_s), 1);
+        QVERIFY2(losses.contains(u"192.0.2.54:3306 replaces 192.0.2.53:3306"_s),
+                 qPrintable(losses));
+        driver.fill(u"reasonEdit"_s, u"CHG-1042"_s);
+        driver.saveScreenshot(u"review-change"_s);
+        review.createBundles();
+        QVERIFY(readFile(review.path(u"out/cluster/runbook.html"_s))
+                    .value()
+                    .contains("Reason: CHG-1042"));
+        review.session.update({}, [](ClusterPlan &plan) { plan.nodes.last().heapSize = u"3g"_s; });
+        QTRY_VERIFY_WITH_TIMEOUT(driver.find(u"changeCosts"_s)
+                                     ->accessibleDescription()
+                                     .contains(u"Restart: dashboard"_s),
+                                 kBackgroundWorkTimeoutMs);
+        QCOMPARE(driver.find<QLineEdit>(u"reasonEdit"_s)->text(), QString());
+        driver.wizard().resize(1024, 700);
+        driver.saveScreenshot(u"review-small-change"_s);
+    }
+
+    void colleague_is_asked_for_a_zip_of_the_last_set()
+    {
+        SampleReview review;
+        test::WizardDriver &driver = review.driver;
+        driver.usePackThatNeedsNoJars();
+        review.openWithPasswords();
+        review.createBundles();
+        QVERIFY_OK(review.session.save(review.session.filePath()));
+        QVERIFY(QDir().rename(review.path(u"out"_s), review.path(u"sent"_s)));
+        QVERIFY_OK(review.session.open(review.session.filePath()));
+        review.session.update(
+            {}, [](ClusterPlan &plan) { plan.cluster.timeZone = u"Europe/Berlin"_s; });
+        review.openWithPasswords();
+        driver.waitForDetail(u"Find out what changes"_s);
+        QVERIFY2(review.tabs().startsWith(u"[Change], Missing: 1"_s), qPrintable(review.tabs()));
+        driver.dialogs().path = review.session.resolvePath(review.session.plan().source);
+        driver.click(u"choosePreviousZipButton"_s);
+        driver.saveScreenshot(u"review-last-set"_s);
+        driver.dialogs().path = review.path(u"sent/indexer1.zip"_s);
+        driver.click(u"choosePreviousZipButton"_s);
+        driver.waitForDetail(u"Time zone: UTC → Europe/Berlin"_s);
+        QCOMPARE(driver.headline(), u"Create 7 bundles with 1 change for sample?"_s);
     }
 
     void review_has_the_steps_of_the_result()
@@ -485,7 +567,8 @@ private slots:
         review.openWithPasswords();
         QTRY_COMPARE(review.problemLines().filter(host),
                      QStringList(u"ZooKeeper: This computer cannot resolve salve2"_s));
-        QVERIFY(review.driver.find(u"readiness"_s)->findChild<QLineEdit *>() == nullptr);
+        QVERIFY(std::ranges::none_of(
+            review.driver.find(u"readiness"_s)->findChildren<QLineEdit *>(), &QWidget::isVisible));
         review.driver.click(u"goToCauseButton"_s);
         QCOMPARE(review.driver.step(), u"event-store"_s);
     }

@@ -41,6 +41,12 @@ void DeploymentState::markAsDeployed()
     emit changed();
 }
 
+void DeploymentState::markAsUsed()
+{
+    m_wasUsed = true;
+    m_nextChange = {};
+}
+
 void DeploymentState::setStoredPlans(const QList<ClusterPlan> &plans)
 {
     if (plans.isEmpty() || std::exchange(m_storedPlans, plans) == plans)
@@ -77,6 +83,8 @@ void DeploymentState::findPendingSettings()
 
 void DeploymentState::load()
 {
+    m_wasUsed = false;
+    m_nextChange = {};
     const QVariantMap plans = QSettings().value(kDeployedPlansSettingsKey).toMap();
     m_deployedAddresses = plans.value(m_session.filePath()).toStringList();
     forgetStoredPlans();

@@ -9,6 +9,12 @@ namespace das {
 
 struct PastDeployment;
 
+/// What the user has entered for the next deployment only. DeploymentInput describes the members.
+struct NextChange {
+    QString reason = {};
+    QString previousZip = {};
+};
+
 /// Holds whether the open plan is known to be deployed, and which of its settings are not yet.
 class DeploymentState : public QObject {
     Q_OBJECT
@@ -35,6 +41,11 @@ public:
     /// unobserved.
     const QList<SettingChange> &pendingSettings() const { return m_pendingSettings; }
 
+    NextChange &nextChange() { return m_nextChange; }
+    /// Notes that bundles or a deployment have been made, which the plan records when it is saved.
+    void markAsUsed();
+    bool wasUsed() const { return m_wasUsed; }
+
 signals:
     /// Emitted when isKnownAsDeployed() or pendingSettings() may have changed.
     void changed();
@@ -50,6 +61,8 @@ private:
 
     PlanSession &m_session;
     QStringList m_deployedAddresses; ///< The addresses of the nodes at markAsDeployed().
+    NextChange m_nextChange;
+    bool m_wasUsed = false;
     QList<ClusterPlan> m_storedPlans;
     QList<SettingChange> m_pendingSettings;
 };

@@ -295,6 +295,7 @@ Result<> PlanSession::save(const QString &path)
            [&](ClusterPlan &plan) { keepPathTargets(plan, m_filePath, absolutePath); });
     ClusterPlan savedPlan = m_plan;
     recordPasswords(savedPlan, m_passwords.all().keys());
+    savedPlan.cluster.exists |= deploymentState().wasUsed();
     relativizeKeystorePath(savedPlan, QFileInfo(absolutePath).dir());
     const QByteArray bytes = planToJson(savedPlan);
     if (Result<> written = writeFile(absolutePath, bytes, kPublicFileMode); !written)

@@ -1,6 +1,7 @@
 #include "frame/session/sessioninput.h"
 
 #include "base/plan/planpaths.h"
+#include "frame/session/deploymentstate.h"
 #include "frame/session/plansession.h"
 
 namespace das {
@@ -12,6 +13,10 @@ DeploymentInput deploymentInputFromSession(const PlanSession &session)
                                     session.filePath()};
     deploymentInput.unsavedPlanId = session.currentPlanId();
     deploymentInput.newPasswordNames = session.passwords().newNames();
+    DeploymentState &state = session.deploymentState();
+    deploymentInput.plan.cluster.exists |= state.wasUsed();
+    deploymentInput.reason = state.nextChange().reason.simplified();
+    deploymentInput.previousZip = state.nextChange().previousZip;
     resolvePlanPaths(deploymentInput.plan, session.filePath());
     return deploymentInput;
 }

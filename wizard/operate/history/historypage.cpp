@@ -245,7 +245,7 @@ QList<CheckRow> HistoryPage::rowsForHistories(const Histories &histories,
     std::multimap<QDateTime, CheckRow> rowsByTime;
     for (const ClusterChange &set : histories.bundleSets) {
         const QDateTime time = timeOfDeploymentId(set.id);
-        QStringList lines = describeBundleSet(set);
+        QStringList lines = describeReason(set.reason) + describeBundleSet(set);
         if (&set == &histories.bundleSets.last())
             lines += describeNewestBundleSet(set, rememberedBundleFolder(session()));
         if (histories.ofNodes && !deployments.contains(time))

@@ -125,21 +125,20 @@ int countNamedChanges(const Review &review, const ClusterPlan &plan)
 
 QString restartRequirementText(const Review &review)
 {
-    QList<EditEffect> effects;
+    std::optional<RestartNeed> need;
     if (review.kind == DeploymentKind::Undo && review.isFilesOnly && review.changedFileCount() > 0)
-        effects.append(EditEffect::NeedsRestart);
+        need = RestartNeed::ThisServer;
     for (const NodeReview &node : review.filesByNode) {
-        if (node.changesStartCommand())
-            effects.append(EditEffect::NeedsRestart);
-        if (!node.isNew)
-            effects += node.effects;
+        if (review.kind != DeploymentKind::Undo &&
+            (node.changesStartCommand() || (!node.isNew && !node.files.isEmpty())))
+            need = std::max(need.value_or(RestartNeed::None), node.restartNeed);
     }
-    if (effects.contains(EditEffect::SplitsCluster))
+    if (need == RestartNeed::AllServersTogether)
         return Text::tr("Running servers must restart, and servers with the old and the new values "
                         "do not form one cluster.");
-    if (effects.contains(EditEffect::NeedsRestart))
+    if (need == RestartNeed::ThisServer)
         return Text::tr("Running servers must restart to use the new values.");
-    return effects.isEmpty() ? QString() : Text::tr("Running servers need no restart.");
+    return need ? Text::tr("Running servers need no restart.") : QString();
 }
 
 } // namespace das

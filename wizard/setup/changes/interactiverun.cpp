@@ -107,6 +107,12 @@ RunCallbacks withDialogs(RunCallbacks callbacks, ClusterTask &task, const Cluste
                                 answer);
         });
     };
+    callbacks.askInPause = [&task](const QString &text, const QString &question) {
+        return task.ask<bool>([&task, text, question](const auto &answer) {
+            task.owner().dialogs().confirm(question, text, Text::tr("&Test and continue"),
+                                           Text::tr("No"), answer);
+        });
+    };
     if (!callbacks.stopRequest)
         callbacks.stopRequest = [&task] {
             return task.isCancelled() ? StopRequest::Now : StopRequest::None;

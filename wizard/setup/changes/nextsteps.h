@@ -8,6 +8,7 @@ namespace das {
 struct NextSteps {
     QString text = {};
     QList<CheckRow> rows = {}; ///< The steps that the result will list.
+    bool isUnknown = false;    ///< See ClusterChange::isUnknown.
 };
 
 } // namespace das

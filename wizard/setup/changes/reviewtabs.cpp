@@ -91,7 +91,8 @@ ReviewTabs::ReviewTabs() : m_bar(new UnderlinedTabBar)
 void ReviewTabs::setContent(ReviewTab tab, QWidget *content)
 {
     m_contents.insert(tab, content);
-    static_cast<QBoxLayout *>(layout())->addWidget(content, 1);
+    if (layout()->indexOf(content) < 0)
+        static_cast<QBoxLayout *>(layout())->addWidget(content, 1);
     content->hide();
 }
 
@@ -126,12 +127,13 @@ void ReviewTabs::choose(ReviewTab tab)
 
 void ReviewTabs::showTab(ReviewTab tab)
 {
-    if (tab != m_currentTab) {
+    if (content(tab) != content(m_currentTab)) {
         // A hidden widget would pass the focus on to whatever follows it.
         if (content(m_currentTab)->isAncestorOf(QApplication::focusWidget()))
             m_bar->setFocus();
-        content(std::exchange(m_currentTab, tab))->hide();
+        content(m_currentTab)->hide();
     }
+    m_currentTab = tab;
     content(tab)->show();
     const QSignalBlocker blocker(m_bar);
     m_bar->setCurrentIndex(int(m_offeredTabs.indexOf(tab)));

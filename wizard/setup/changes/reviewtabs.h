@@ -9,8 +9,9 @@ class QTabBar;
 
 namespace das {
 
-/// The tabs of the Review page, in their order.
-enum class ReviewTab : quint8 { Summary, Missing, Drawing, Folders, Details, Files };
+/// The tabs of the Review page, in their order. Change and Drawing have the same content, and only
+/// one of them is offered.
+enum class ReviewTab : quint8 { Change, Missing, Drawing, Folders, Details, Files };
 
 /// Shows one part of the review at a time. A tab is offered only while it has something to show.
 class ReviewTabs : public QWidget {

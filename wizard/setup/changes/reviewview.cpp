@@ -18,17 +18,17 @@ namespace das {
 ReviewView::ReviewView(PlanSession &session, PlanPage &page)
     : m_session(session),
       m_tabs(new ReviewTabs),
-      m_summary(new SummaryView(session)),
       m_drawing(new PlanDrawing(session, page)),
+      m_summary(new SummaryView(session, m_drawing)),
       m_changesView(new ChangesView),
       m_lossBox(new LossBox)
 {
     constexpr qreal kMinDiffHeightLines = 14;
-    constexpr qreal kMinSummaryHeightLines = 8;
+    constexpr qreal kMinSummaryHeightLines = 12;
     m_changesView->setMinimumHeight(Grid(this).lines(kMinDiffHeightLines));
     m_summary->setMinimumHeight(Grid(this).lines(kMinSummaryHeightLines));
-    m_tabs->setContent(ReviewTab::Summary, m_summary);
-    m_tabs->setContent(ReviewTab::Drawing, m_drawing);
+    m_tabs->setContent(ReviewTab::Change, m_summary);
+    m_tabs->setContent(ReviewTab::Drawing, m_summary);
     m_tabs->setContent(ReviewTab::Files, m_changesView);
     auto *column = newLayout<QVBoxLayout>(this);
     column->addWidget(m_tabs, 1);
@@ -37,9 +37,11 @@ ReviewView::ReviewView(PlanSession &session, PlanPage &page)
 
 QMap<ReviewTab, QString> ReviewView::tabTitles() const
 {
-    QMap<ReviewTab, QString> titles{{ReviewTab::Drawing, tr("Drawing")}};
+    QMap<ReviewTab, QString> titles;
     if (m_describesChange)
-        titles.insert(ReviewTab::Summary, tr("Summary"));
+        titles.insert(ReviewTab::Change, tr("Change", "noun"));
+    else
+        titles.insert(ReviewTab::Drawing, tr("Drawing"));
     if (m_changedFileCount > 0)
         titles.insert(ReviewTab::Files, tr("%n changed files", nullptr, m_changedFileCount));
     return titles;
@@ -53,8 +55,11 @@ QPushButton *ReviewView::exportButton() const
 void ReviewView::refresh(const ComparisonState &comparison, const NextSteps &nextSteps)
 {
     m_nextSteps = nextSteps;
-    m_drawing->reload();
     showComparison(comparison);
+    if (m_drawnChange)
+        m_drawnChange->plan = m_session.plan();
+    m_drawing->reload(m_drawnChange);
+    m_drawing->show();
 }
 
 void ReviewView::showQuestion(const RunQuestion &question)
@@ -63,14 +68,14 @@ void ReviewView::showQuestion(const RunQuestion &question)
     m_diffsInView = &question.diffs;
     m_changesView->setDiffs(question.diffs);
     showSummary(question.review, true);
-    QMap<ReviewTab, QString> titles = tabTitles();
-    titles.remove(ReviewTab::Drawing);
+    m_drawing->hide();
     m_tabs->forgetChoice();
-    m_tabs->offer(titles, ReviewTab::Summary);
+    m_tabs->offer(tabTitles(), ReviewTab::Change);
 }
 
 void ReviewView::reset()
 {
+    m_nextSteps = {};
     showComparison({});
 }
 
@@ -97,13 +102,19 @@ void ReviewView::showComparison(const ComparisonState &comparison)
     const Review shown = review != nullptr ? *review : reviewWithoutFiles();
     const bool hasExistingNodes = hasDeployedNodes(shown) || !shown.changedHomeWarning.isEmpty() ||
                                   !shown.timeZoneWarning.isEmpty();
-    showSummary(shown, (review == nullptr || hasExistingNodes) &&
-                           (shown.hasChanges() || shown.stopsServers));
+    showSummary(shown, m_nextSteps.isUnknown || ((review == nullptr || hasExistingNodes) &&
+                                                 (shown.hasChanges() || shown.stopsServers)));
 }
 
 void ReviewView::showSummary(const Review &review, bool describesChange)
 {
     m_describesChange = describesChange;
+    m_drawnChange.reset();
+    if (describesChange) {
+        const auto &last = review.earlierBundles ? review.earlierBundles : review.lastDeployment;
+        m_drawnChange = {.earlierPlan = last ? last->plan : std::nullopt,
+                         .changedPasswordNames = review.changedPasswordNames};
+    }
     m_summary->showReview(describesChange ? review : Review(),
                           describesChange ? m_nextSteps : NextSteps());
     m_lossBox->showReview(review);

@@ -2,6 +2,7 @@
 
 #include "setup/changes/nextsteps.h"
 #include "setup/changes/reviewtabs.h"
+#include "setup/output/clusterchange.h"
 
 class QPushButton;
 
@@ -24,7 +25,7 @@ struct ComparisonState {
     bool isRunning = false; ///< True if the comparison is under way or due.
 };
 
-/// Fills the tabs that show the plan and its comparison: the summary of a change, the drawing and
+/// Fills the tabs that show the plan and its comparison: the drawing with its change, and
 /// the changed files. "What may be lost" is below the tabs, so that it is always in sight.
 class ReviewView : public QWidget {
     Q_OBJECT
@@ -40,7 +41,7 @@ public:
 
     /// Shows the current plan and `comparison`. `nextSteps` are shown below a change.
     void refresh(const ComparisonState &comparison, const NextSteps &nextSteps);
-    /// Shows what a run has found, until the next refresh(). The drawing is not offered, because it
+    /// Shows what a run has found, until the next refresh(). The drawing is hidden, because it
     /// cannot show an undo.
     void showQuestion(const RunQuestion &question);
     /// Forgets the last comparison.
@@ -60,13 +61,14 @@ private:
 
     PlanSession &m_session;
     ReviewTabs *m_tabs;
-    SummaryView *m_summary;
     PlanDrawing *m_drawing;
+    SummaryView *m_summary;
     ChangesView *m_changesView;
     LossBox *m_lossBox;
     /// The preview that m_changesView has. It is only compared, to detect that another one is due.
     const ReviewDiffs *m_diffsInView = nullptr;
     NextSteps m_nextSteps;
+    std::optional<ClusterChange> m_drawnChange;
     int m_changedFileCount = 0;
     bool m_describesChange = false;
 };

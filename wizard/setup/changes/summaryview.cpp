@@ -32,7 +32,7 @@ class ChangeList : public CheckList {
 public:
     explicit ChangeList(PlanSession &session);
 
-    void showReview(const Review &review);
+    void showReview(const Review &review, const NextSteps &nextSteps);
 
 private:
     CheckAction discardAction(const ClusterPlan &deployedPlan, const QString &key);
@@ -46,7 +46,7 @@ ChangeList::ChangeList(PlanSession &session)
 {
 }
 
-void ChangeList::showReview(const Review &review)
+void ChangeList::showReview(const Review &review, const NextSteps &nextSteps)
 {
     QList<CheckRow> changes;
     const auto addRow = [&changes](const QString &iconName, const QString &text) {
@@ -63,9 +63,10 @@ void ChangeList::showReview(const Review &review)
         if (deployed && edits.contains(setting))
             changes.last().actions = {discardAction(*deployed, setting.key)};
     }
-    for (const QString &text : review.describeChangesBesidesSettings() +
-                                   describeChangedJarsAndKey(review, m_session.plan()) +
-                                   describeChangesWithoutStoredPlan(review))
+    for (const QString &text :
+         review.describeChangesBesidesSettings() +
+             describeChangedJarsAndKey(review, m_session.plan()) +
+             (nextSteps.isUnknown ? QStringList() : describeChangesWithoutStoredPlan(review)))
         addRow(u"file"_s, text);
     setRows(changes);
 }
@@ -79,11 +80,12 @@ CheckAction ChangeList::discardAction(const ClusterPlan &deployedPlan, const QSt
             }};
 }
 
-SummaryView::SummaryView(PlanSession &session)
+SummaryView::SummaryView(PlanSession &session, QWidget *drawing)
     : m_session(session),
       m_changeList(new ChangeList(session)),
       m_consequences(new ConsequencesView)
 {
+    contentLayout()->addWidget(drawing, 1);
     contentLayout()->addWidget(m_changeList);
     contentLayout()->addWidget(m_consequences);
     contentLayout()->addStretch();
@@ -91,7 +93,7 @@ SummaryView::SummaryView(PlanSession &session)
 
 void SummaryView::showReview(const Review &review, const NextSteps &nextSteps)
 {
-    m_changeList->showReview(review);
+    m_changeList->showReview(review, nextSteps);
     m_changeList->setVisible(!m_changeList->rows().isEmpty());
     m_consequences->showReview(review, m_session.plan(), nextSteps);
 }

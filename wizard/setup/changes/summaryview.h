@@ -10,13 +10,14 @@ class ConsequencesView;
 class PlanSession;
 struct Review;
 
-/// Shows what a change does to nodes that are deployed already, and what it means for their
-/// servers.
+/// Shows the drawing of the cluster. Below that of a change, it lists what the change does to nodes
+/// that are deployed already, and what it means for their servers.
 class SummaryView : public PageBody {
     Q_OBJECT
 
 public:
-    explicit SummaryView(PlanSession &session);
+    /// Adopts `drawing`.
+    SummaryView(PlanSession &session, QWidget *drawing);
 
     /// Shows the changes of `review`. `nextSteps` say how they reach the nodes.
     void showReview(const Review &review, const NextSteps &nextSteps);

@@ -233,6 +233,12 @@ bool BundlesTarget::lacksProductPack() const
     return !QFileInfo::exists(session().resolvePath(plan().source)) && needsProductPack(plan());
 }
 
+bool BundlesTarget::lacksLastSet() const
+{
+    const QList<ClusterChange> &sets = changes().details().changes;
+    return !sets.isEmpty() && sets.last().isUnknown;
+}
+
 bool BundlesTarget::isFolderOfOtherPlan() const
 {
     return belongsToOtherPlan(folder(), deploymentInputFromSession(session()));

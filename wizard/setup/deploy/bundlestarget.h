@@ -29,6 +29,7 @@ public:
     QList<CheckRow> checkRows() override;
     PackInspectionResults packs() const override;
     bool lacksProductPack() const override;
+    bool lacksLastSet() const override;
     Review review() const override;
     QString nextButtonText(bool hasFailedTests) const override;
     void confirm(const std::function<void(bool)> &answer) override;

@@ -230,7 +230,8 @@ void DeployPage::testConnections()
     if (phase() == DeployPhase::Writing || phase() == DeployPhase::Asking)
         return; // The footer says what the run is doing or waiting for.
     if (m_review->view().tabs().current() == ReviewTab::Files) // This tab hides the results.
-        m_review->view().tabs().choose(ReviewTab::Drawing);
+        m_review->view().tabs().choose(m_review->view().describesChange() ? ReviewTab::Change
+                                                                          : ReviewTab::Drawing);
     session().connectionTests().start();
     checkAgain();
 }
@@ -588,10 +589,11 @@ void DeployPage::recordSuccess()
         // because a colleague may change them in the meantime.
         session().passwords().clearNewNames();
     }
-    // Saving records in the plan file that the passwords exist. If it fails, the nodes still refuse
-    // other ones.
+    session().deploymentState().markAsUsed();
+    // Saving records in the plan file that the cluster and its passwords exist. If it fails, the
+    // nodes still refuse other passwords.
     if (ClusterPlan recorded = plan();
-        recordPasswords(recorded, generatedPasswordNames(recorded)) &&
+        (recordPasswords(recorded, generatedPasswordNames(recorded)) || !recorded.cluster.exists) &&
         !session().filePath().isEmpty() && !session().isModified() &&
         !session().hasFileChangedOnDisk())
         std::ignore = session().save(session().filePath());

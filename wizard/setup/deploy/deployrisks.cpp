@@ -10,7 +10,7 @@ DeployRisks::DeployRisks(CheckList &list)
       m_consentCheckBox(
           addCheckBox(list, {}, u"consentCheck"_s, tr("The summary names the nodes and files.")))
 {
-    for (const Risk risk : kAllRisks) {
+    for (const Risk risk : kRisksWithConsent) {
         const RiskTexts texts = riskTexts(risk);
         m_riskCheckBoxes.insert(risk,
                                 addCheckBox(list, texts.consent, u"acceptRiskCheck-"_s + texts.name,

@@ -179,24 +179,20 @@ CheckRow DeployTarget::rowForImpossibleComparison(const QString &title) const
 Readiness DeployTarget::readiness() const
 {
     Readiness readiness = m_session.connectionTests().readiness(packs());
-    if (const Review *review = comparison().review; review != nullptr && review->isFilesOnly)
+    if (const Review *review = comparison().review;
+        review != nullptr && (review->isFilesOnly || review->stopsAllServers))
         readiness.expectRefusals(review->changedPasswordNames);
     return readiness;
 }
 
-QList<CheckRow> DeployTarget::plannedSteps() const
+std::optional<RemainingWork> DeployTarget::plannedWork() const
 {
     std::optional<RunbookDetails> details =
         comparison().review == nullptr ? std::nullopt : plannedHandover();
     if (!details || details->changes.isEmpty() || details->changes.last().isFirstInstallation())
-        return {};
+        return std::nullopt;
     details->readiness = readiness();
-    QList<CheckRow> rows;
-    for (const HandoverStep &step :
-         handoverSteps(plan(), remainingWork(*m_session.profile(), plan(), *details)))
-        rows.append(
-            {.id = u"plannedStep%1"_s.arg(rows.size()), .title = step.title, .detail = step.task});
-    return rows;
+    return remainingWork(*m_session.profile(), plan(), *details);
 }
 
 void DeployTarget::addHandover(DeployResult &result, const RemainingWork &work,

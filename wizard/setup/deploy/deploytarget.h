@@ -109,9 +109,9 @@ public:
     virtual QString nextStepText() const { return {}; }
     /// Returns the changes and the kind of files that this method will hand over, if it knows them.
     virtual std::optional<RunbookDetails> plannedHandover() const { return std::nullopt; }
-    /// Returns the steps that the result of this method will list for a change, unless the method
-    /// does them itself.
-    QList<CheckRow> plannedSteps() const;
+    /// Returns the work that the result of this method will list for a change, unless the method
+    /// does it itself.
+    std::optional<RemainingWork> plannedWork() const;
     /// Returns what the connection tests say. A method with a pause expects the refusal of a
     /// password that changes.
     Readiness readiness() const;
@@ -134,6 +134,8 @@ public:
     virtual bool createsDatabases() const { return false; }
     /// Returns true if the method needs the product pack, and this computer lacks it.
     virtual bool lacksProductPack() const { return false; }
+    /// Returns true if the change is unknown, because this computer lacks the last set of bundles.
+    virtual bool lacksLastSet() const { return false; }
     /// Returns true if the plan's keystore is among the files without which nothing can be
     /// compared.
     bool needsKeystore() const;

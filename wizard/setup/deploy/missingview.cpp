@@ -5,6 +5,7 @@
 #include "frame/connections/connectionstatus.h"
 #include "frame/session/background.h"
 #include "frame/session/connectiontests.h"
+#include "frame/session/deploymentstate.h"
 #include "frame/session/generatedpasswords.h"
 #include "frame/session/homepath.h"
 #include "frame/widgets/controls.h"
@@ -15,6 +16,7 @@
 #include "setup/deploy/servicerows.h"
 #include "setup/product/missingjars.h"
 #include "setup/product/packinspection.h"
+#include "setup/review/earlierbundles.h"
 
 #include <QBoxLayout>
 #include <QFileInfo>
@@ -29,6 +31,7 @@ namespace {
 const QString kPackRowId = u"missingPack"_s;
 const QString kKeyRowId = u"missingKey"_s;
 const QString kForeignJarsRowId = u"foreignJars"_s;
+const QString kLastSetRowId = u"missingLastSet"_s;
 const QString kJarsRowId = u"missingJars"_s;
 
 bool isMissingRow(const CheckRow &row)
@@ -139,6 +142,7 @@ void MissingView::reset()
     m_passwordNames.clear();
     m_refusals.clear();
     m_needsKeystore = false;
+    m_lacksLastSet = false;
     m_typesSentPasswords = false;
 }
 
@@ -157,6 +161,7 @@ void MissingView::refresh(const DeployTarget &target)
         if (m_session.generatedPasswords().canGenerate(kClusterPasswordName))
             m_passwordNames.removeAll(kClusterPasswordName);
         m_needsKeystore = target.needsKeystore();
+        m_lacksLastSet = target.lacksLastSet();
     }
     const Readiness readiness = m_session.connectionTests().readiness(target.packs());
     m_hostsMayHaveJars = target.contactsHosts();
@@ -166,7 +171,7 @@ void MissingView::refresh(const DeployTarget &target)
         if (!isSentByColleague(name))
             rows.append(passwordRow(name, readiness));
     }
-    rows += {keyRow(), foreignJarsRow(), jarsRow(target, readiness)};
+    rows += {keyRow(), foreignJarsRow(), jarsRow(target, readiness), lastSetRow()};
     rows.removeIf([this](const CheckRow &row) {
         return !isMissingRow(row) && row.field == nullptr &&
                std::ranges::count(m_list->rows(), row.id, &CheckRow::id) == 0;
@@ -182,7 +187,8 @@ int MissingView::count() const
 bool MissingView::preventsDeployment() const
 {
     const bool lacksOptionalJars = m_hostsMayHaveJars && isMissing(kForeignJarsRowId);
-    return count() > int(isMissing(kJarsRowId)) + int(lacksOptionalJars);
+    return count() >
+           int(isMissing(kJarsRowId)) + int(isMissing(kLastSetRowId)) + int(lacksOptionalJars);
 }
 
 QString MissingView::fileRequest() const
@@ -338,6 +344,36 @@ CheckRow MissingView::keyRow()
                                 });
                         }});
     return row;
+}
+
+CheckRow MissingView::lastSetRow()
+{
+    CheckRow row{.id = kLastSetRowId, .state = State::Passed, .title = tr("A zip of the last set")};
+    if (!m_lacksLastSet)
+        return row;
+    row.state = State::NotChecked;
+    row.detail = m_refusals.value(kLastSetRowId,
+                                  tr("Any zip that a node has last got shows what changes. Without "
+                                     "one, the steps are those of an unknown change."));
+    row.actions = {{.text = tr("Choose the zip..."),
+                    .objectName = u"choosePreviousZipButton"_s,
+                    .trigger = [this] {
+                        m_page.dialogs().openFile(
+                            tr("Choose a zip of the last set"),
+                            tr("Zip files (*.zip);;All files (*)"), u"bundles"_s,
+                            [this](const QString &path) { usePreviousZip(path); });
+                    }}};
+    return row;
+}
+
+void MissingView::usePreviousZip(const QString &path)
+{
+    if (const Result<> usable = checkPreviousZip(path, m_session.plan()); !usable) {
+        m_refusals.insert(kLastSetRowId, withFullStop(usable.error().text()));
+        return emit changed();
+    }
+    m_session.deploymentState().nextChange().previousZip = path;
+    emit m_session.awaitedFileChanged();
 }
 
 CheckRow MissingView::foreignJarsRow()

@@ -16,9 +16,9 @@ class PlanPage;
 class PlanSession;
 struct Readiness;
 
-/// Lists what this computer lacks for a deployment: the product pack, passwords, the cluster's key
-/// and jars. Each row has the field or the button that supplies its thing. A row stays after that,
-/// so that nothing moves while the user works down the list.
+/// Lists what this computer lacks for a deployment: the product pack, passwords, the cluster's key,
+/// jars and the last set of bundles. Each row has the field or the button that supplies its thing.
+/// A row stays after that, so that nothing moves while the user works down the list.
 class MissingView : public PageBody {
     Q_OBJECT
 
@@ -31,7 +31,7 @@ public:
 
     /// Returns the number of things that are missing.
     int count() const;
-    /// Returns true if more than the jars is missing. Only the jars can be left out.
+    /// Returns true if something is missing other than the jars and the last set of bundles.
     bool preventsDeployment() const;
     /// Returns the request for the first missing file that prevents a deployment, or an empty
     /// string.
@@ -59,9 +59,11 @@ private:
     CheckRow packRow(const DeployTarget &target);
     CheckRow passwordRow(const QString &name, const Readiness &readiness);
     CheckRow keyRow();
+    CheckRow lastSetRow();
     CheckRow foreignJarsRow();
     CheckRow jarsRow(const DeployTarget &target, const Readiness &readiness);
     void usePack(const QString &path);
+    void usePreviousZip(const QString &path);
     void showResultOfSentFiles(const Result<> &result);
     void removeForeignJars();
 
@@ -74,6 +76,7 @@ private:
     /// The reasons why the files that the user has last chosen were not used, by row ID.
     QMap<QString, QString> m_refusals;
     bool m_needsKeystore = false;
+    bool m_lacksLastSet = false;
     bool m_lacksDriver = false;
     /// True over SSH, where the check of the hosts shows whether a node needs a jar of the plan.
     bool m_hostsMayHaveJars = false;

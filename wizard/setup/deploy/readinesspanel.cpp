@@ -11,6 +11,7 @@
 #include "setup/changes/passwordchange.h"
 #include "setup/changes/reviewview.h"
 #include "setup/deploy/causelist.h"
+#include "setup/deploy/costview.h"
 #include "setup/deploy/deploytarget.h"
 #include "setup/deploy/deviationlist.h"
 #include "setup/deploy/missingview.h"
@@ -73,6 +74,7 @@ ReadinessPanel::ReadinessPanel(PlanSession &session, PlanPage &page, const Missi
       m_page(page),
       m_tests(session.connectionTests()),
       m_missing(missing),
+      m_costs(new CostView(session)),
       m_heading(newHeading({}, 1.15)),
       m_problemList(new CauseList),
       m_deviations(new DeviationList),
@@ -106,6 +108,8 @@ void ReadinessPanel::arrangeWidgets()
     m_heading->setObjectName(u"readinessHeading"_s);
     m_heading->setContentsMargins(inset, 0, inset, 0);
     m_heading->setWordWrap(true);
+    column->addWidget(m_costs);
+    m_costs->hide();
     column->addWidget(m_heading);
     newLayout<QVBoxLayout>(m_divider)->addWidget(newHairline());
     m_divider->setContentsMargins(QMargins() + inset);

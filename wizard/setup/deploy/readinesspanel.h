@@ -6,6 +6,7 @@ namespace das {
 
 class CauseList;
 class ConnectionTests;
+class CostView;
 class DeployTarget;
 class DeviationList;
 class MissingView;
@@ -26,6 +27,8 @@ class ReadinessPanel : public QWidget {
 
 public:
     ReadinessPanel(PlanSession &session, PlanPage &page, const MissingView &missing);
+
+    CostView &costs() const { return *m_costs; }
 
     /// Folds the passed tests into one line again.
     void reset() { m_showsPassedServices = false; }
@@ -76,6 +79,7 @@ private:
     PlanPage &m_page;
     ConnectionTests &m_tests;
     const MissingView &m_missing;
+    CostView *m_costs;
     QLabel *m_heading;
     CauseList *m_problemList;
     DeviationList *m_deviations;

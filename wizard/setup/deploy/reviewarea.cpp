@@ -5,6 +5,7 @@
 #include "frame/widgets/screenreader.h"
 #include "setup/changes/changetexts.h"
 #include "setup/changes/reviewview.h"
+#include "setup/deploy/costview.h"
 #include "setup/deploy/deploypage.h"
 #include "setup/deploy/deployrisks.h"
 #include "setup/deploy/missingview.h"
@@ -24,6 +25,15 @@ QWidget *inScrollArea(QWidget *content)
     area->contentLayout()->addWidget(content);
     area->contentLayout()->addStretch();
     return area;
+}
+
+QList<CheckRow> rowsForSteps(const ClusterPlan &plan, const std::optional<RemainingWork> &work)
+{
+    QList<CheckRow> rows;
+    for (const HandoverStep &step : work ? handoverSteps(plan, *work) : QList<HandoverStep>())
+        rows.append(
+            {.id = u"plannedStep%1"_s.arg(rows.size()), .title = step.title, .detail = step.task});
+    return rows;
 }
 
 } // namespace
@@ -72,13 +82,22 @@ void ReviewArea::reset()
     showNotice({});
     m_missing->reset();
     m_panel->reset();
+    m_panel->costs().hide();
     m_view->reset();
 }
 
 void ReviewArea::refresh(DeployTarget &target)
 {
-    m_view->refresh(target.comparison(),
-                    {.text = target.nextStepText(), .rows = target.plannedSteps()});
+    const ComparisonState comparison = target.comparison();
+    const std::optional<RemainingWork> work = target.plannedWork();
+    m_view->refresh(comparison, {.text = target.nextStepText(),
+                                 .rows = rowsForSteps(m_session.plan(), work),
+                                 .isUnknown = target.lacksLastSet()});
+    // The last costs stay during a comparison, so that the reason's field keeps its place.
+    if (comparison.review != nullptr)
+        m_panel->costs().refresh(work, *comparison.review);
+    if (comparison.review != nullptr || !comparison.isRunning)
+        m_panel->costs().setVisible(comparison.review != nullptr && m_view->describesChange());
     m_missing->refresh(target);
     m_panel->refresh(target, !m_view->describesChange());
     m_details->setRows(m_panel->detailedRows());

@@ -187,6 +187,15 @@ void DiagramView::relayout()
     updateScale();
     announceChangedCardLabels(previousCards);
     selectCard(m_selectedCardId);
+    emit laidOut();
+}
+
+int DiagramView::preferredHeight() const
+{
+    return int(std::ceil(m_diagram.bounds.height() * normalScale())) + 2 * kDiagramMargin +
+           m_toolBar->sizeHint().height() +
+           (m_diagram.bounds.width() > availableWidth() ? horizontalScrollBar()->sizeHint().height()
+                                                        : 0);
 }
 
 qsizetype DiagramView::indexOfCard(const QString &id) const

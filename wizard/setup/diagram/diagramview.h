@@ -24,6 +24,8 @@ public:
     void setCluster(const ClusterPlan &plan, const ProductProfile *profile,
                     const TopologyState &state);
     const TopologyDiagram &diagram() const { return m_diagram; }
+    /// Returns the height that shows the whole drawing and its buttons without zoom.
+    int preferredHeight() const;
     /// Returns the cards of the nodes and services, in reading order.
     const QList<DiagramBox> &cards() const { return m_cards; }
     /// Returns the card with the ID `id`, or a box with an empty ID if there is none.
@@ -41,6 +43,7 @@ public:
     void activateSelectedCard();
 
 signals:
+    void laidOut();
     void selectionChanged();
     /// Emitted when the user double-clicks the selected card or presses Enter.
     void selectionActivated();

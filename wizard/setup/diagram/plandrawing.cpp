@@ -7,6 +7,7 @@
 #include "frame/widgets/controls.h"
 #include "setup/diagram/diagramview.h"
 #include "setup/drawing/deviations.h"
+#include "setup/output/changedrawing.h"
 
 #include <QApplication>
 #include <QDateTime>
@@ -33,6 +34,7 @@ PlanDrawing::PlanDrawing(PlanSession &session, PlanPage &page)
     connect(m_view, &DiagramView::markClicked, &page, &PlanPage::goToFieldRequested);
     connect(m_view, &DiagramView::selectionActivated, this,
             [this] { emit m_page.goToFieldRequested(fieldOfSelectedCard()); });
+    connect(m_view, &DiagramView::laidOut, this, &PlanDrawing::fitHeight);
     addExportMenu();
 }
 
@@ -52,10 +54,22 @@ void PlanDrawing::addExportMenu()
     });
 }
 
-void PlanDrawing::reload()
+void PlanDrawing::reload(const std::optional<ClusterChange> &change)
 {
     m_state = drawingStateOfSession(m_session);
-    m_view->setCluster(m_session.plan(), m_session.profile(), m_state);
+    m_hasFixedHeight = change.has_value();
+    m_view->setCluster(m_session.plan(), m_session.profile(),
+                       change ? withChange(m_state, *change) : m_state);
+    fitHeight();
+}
+
+void PlanDrawing::fitHeight()
+{
+    constexpr qreal kMaxHeightLines = 30;
+    const int height = std::clamp(m_view->preferredHeight(), m_view->minimumHeight(),
+                                  Grid(this).lines(kMaxHeightLines));
+    setMinimumHeight(m_hasFixedHeight ? height : 0);
+    setMaximumHeight(m_hasFixedHeight ? height : QWIDGETSIZE_MAX);
 }
 
 /// Returns the setting that most needs attention on the selected card: that of an error or a

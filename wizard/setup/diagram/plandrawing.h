@@ -2,6 +2,7 @@
 
 #include "frame/session/connectiontests.h"
 #include "setup/diagram/diagramexport.h"
+#include "setup/output/clusterchange.h"
 
 #include <QWidget>
 
@@ -21,14 +22,16 @@ public:
     /// Creates the widget. It uses the containing `page` to open dialogs and to navigate to fields.
     PlanDrawing(PlanSession &session, PlanPage &page);
 
-    /// Draws the session's current plan. Call it from PlanPage::load().
-    void reload();
+    /// Draws the session's current plan, and marks what `change` alters. The drawing of a change
+    /// takes only the height that it needs.
+    void reload(const std::optional<ClusterChange> &change);
     DiagramView *view() const { return m_view; }
     /// Returns the link that exports the drawing. The caller must add it to a layout.
     QPushButton *exportButton() const { return m_exportButton; }
 
 private:
     void addExportMenu();
+    void fitHeight();
     QString fieldOfSelectedCard() const;
 
     DiagramExportData collectExportData() const;
@@ -42,7 +45,8 @@ private:
     ConnectionTests &m_connectionTests;
     QPushButton *m_exportButton;
     DiagramView *m_view;
-    TopologyState m_state;
+    TopologyState m_state; ///< The state without the change, as it is exported.
+    bool m_hasFixedHeight = false;
 };
 
 } // namespace das
