@@ -93,6 +93,7 @@ das_add_model_library(rollout
     eventports.cpp
     formernodes.cpp
     fullstop.cpp
+    passwordpause.cpp
     hostcheck.cpp
     indexowners.cpp
     indexphases.cpp

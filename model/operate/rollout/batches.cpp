@@ -3,6 +3,7 @@
 #include "base/support/text.h"
 #include "operate/logs/nodelog.h"
 #include "operate/rollout/fullstop.h"
+#include "operate/rollout/passwordpause.h"
 #include "operate/rollout/serversteps.h"
 #include "operate/status/clusterverdict.h"
 #include "operate/status/verdictchecks.h"
@@ -64,7 +65,8 @@ void addCauseFromLog(NodeProgress &node)
 void recordMessages(const DeploymentRun &run, const QList<KeyValueLine> &lines,
                     NodeProgress &progress)
 {
-    if (const QString seconds = valuesForKey(lines, "started_in"_L1).value(0); !seconds.isEmpty())
+    if (const QString seconds = valuesForKey(lines, "started_in"_L1).value(0);
+        !seconds.isEmpty() && !progress.hasFailed)
         progress.message = Text::tr("started in %1 s").arg(seconds);
     if (!valuesForKey(lines, "repeated_start"_L1).isEmpty())
         appendSentence(progress.message,
@@ -456,6 +458,10 @@ Result<> changeNodes(Rollout &run)
 {
     const QList<StepBatch> &batches = run.schedule.batches;
     for (qsizetype i = 0; i < batches.size() && mayBeginNextBatch(run); ++i) {
+        if (run.isPaused && std::holds_alternative<StartServer>(batches[i].first().action))
+            awaitPasswords(run);
+        if (run.result.status != DeploymentResult::Status::Done)
+            break;
         runBatch(run, batches[i]);
         if (i + 1 == batches.size())
             restartAfterRaceForTables(run);

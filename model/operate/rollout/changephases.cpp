@@ -97,7 +97,8 @@ Result<> checkRunningNodesFormOneCluster(Rollout &run)
 Result<> createDatabases(Rollout &run)
 {
     const bool changesPassword =
-        std::ranges::any_of(run.comparison.pending, changesDatabasePassword);
+        std::ranges::any_of(run.comparison.pending, changesDatabasePassword) &&
+        !run.awaitedPasswords.names.contains(kDatabasePasswordName);
     if (run.schedule.batches.isEmpty() || (!run.createsDatabases && !changesPassword))
         return {};
     const QString node = run.schedule.batches.first().first().node;

@@ -2,6 +2,7 @@
 
 #include "base/support/text.h"
 #include "operate/rollout/fullstop.h"
+#include "operate/rollout/passwordpause.h"
 #include "operate/rollout/rolloutphases.h"
 #include "setup/change/vaultnotes.h"
 #include "setup/run/stepcommands.h"
@@ -28,10 +29,11 @@ RolloutPhases dryRunPhases()
 {
     return RolloutPhases{{kInspecting, inspectNodes}, {kInspecting, finishInterruptedChanges}} +
            comparisonPhases() +
-           RolloutPhases{{kCheckingHosts, preparePackForHosts}, {kCheckingHosts, checkHosts},
-                         {kCheckingHosts, checkTimeZones},      {kCheckingHosts, signInToDatabases},
-                         {kCheckingHosts, checkFirewalls},      {kReviewing, reviewRollout},
-                         {kTestingServices, testServices}};
+           RolloutPhases{
+               {kCheckingHosts, preparePackForHosts},    {kCheckingHosts, checkHosts},
+               {kCheckingHosts, checkTimeZones},         {kCheckingHosts, signInToDatabases},
+               {kCheckingHosts, checkFirewalls},         {kReviewing, reviewRollout},
+               {kTestingServices, findAwaitedPasswords}, {kTestingServices, testServices}};
 }
 
 RolloutPhases deploymentPhases()
@@ -60,6 +62,7 @@ RolloutPhases undoPhases()
             {kComparing, readFilesToRestore},
             {kCheckingHosts, checkFirewalls},
             {kReviewing, reviewRollout},
+            {kTestingServices, findAwaitedPasswords},
             {kTestingServices, testServices},
             {kConfiguring, changeNodes},
             {kCheckingCluster, repairIndex},

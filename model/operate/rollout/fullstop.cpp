@@ -42,6 +42,7 @@ bool canRollBack(const Rollout &run)
     };
     return run.unreachableNodes.isEmpty() &&
            !(run.options.createsDatabases &&
+             !run.awaitedPasswords.names.contains(kDatabasePasswordName) &&
              std::ranges::any_of(run.comparison.pending, replacesPassword));
 }
 

@@ -5,8 +5,17 @@
 #include "operate/rollout/schedule.h"
 #include "operate/status/hostclient.h"
 #include "setup/run/deploymentrun.h"
+#include "setup/services/probe.h"
 
 namespace das {
+
+/// The passwords that must still change on their servers, which happens while the nodes are
+/// stopped.
+struct AwaitedPasswords {
+    QStringList names = {};
+    ProbeInput present = {}; ///< The plan, with the passwords that the running nodes have.
+    ProbeInput next = {};
+};
 
 /// A run on the hosts of the nodes, which also observes, starts and stops their servers. The
 /// options must outlive the object.
@@ -27,6 +36,7 @@ struct Rollout final : DeploymentRun {
     /// True if the nodes have recorded that the search index may lack the events from now on.
     bool hasOpenIndexGap = false;
     bool isPaused = false; ///< True from the first stop of a full stop until its last start.
+    AwaitedPasswords awaitedPasswords;
     EventPorts eventPorts{*this};
     QList<Risk> hostRisks; ///< The risks that the host check has found.
     // The following members become those of the RolloutResult.

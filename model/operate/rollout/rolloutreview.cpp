@@ -144,6 +144,10 @@ Result<> reviewRollout(Rollout &run)
     review.hasUnreachableFormerNodes = !schedule.unreachableFormerNodes.isEmpty();
     review.stopsServers = schedule.stopsServers;
     review.stopsAllServers = schedule.stopsAllServers;
+    if (schedule.stopsAllServers && (review.changedPasswordNames.contains(kDatabasePasswordName) ||
+                                     review.changedPasswordNames.contains(kSvnPasswordName)))
+        review.notes.append(Text::tr("Do not change the password on its server yet. The run waits "
+                                     "for that when all servers have stopped."));
     review.eventLossWarning = eventLossWarning(run);
     // A mere start behind closed ports has no loss to warn of.
     if (!review.eventLossWarning.isEmpty() && !schedule.stopsAllServers &&

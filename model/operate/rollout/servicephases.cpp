@@ -170,7 +170,8 @@ Result<> testServices(Rollout &run)
         !run.createsDatabases)
         run.result.failedTests += refusalsOfKeptPassword(run);
     if (run.request.kind == DeploymentKind::Deploy &&
-        replacedPasswordNames(run).contains(kSvnPasswordName))
+        replacedPasswordNames(run).contains(kSvnPasswordName) &&
+        !run.awaitedPasswords.names.contains(kSvnPasswordName))
         run.result.failedTests += tryChangedPasswords(
             {.names = {kSvnPasswordName},
              .input = {.plan = run.input.plan,

@@ -168,8 +168,9 @@ Result<QString> testDatabasePasswords(const DeploymentInput &input, const Cancel
         return fail(
             Text::tr("The new database password was not written: %1").arg(refusal->summary) +
             u". "_s +
-            Text::tr("Running nodes lose events once their password changes on the server, so give "
-                     "them a new database user instead"));
+            Text::tr("Running nodes lose events once their password changes on the server. Check "
+                     "the password. To change it in the pause, deploy on a terminal or "
+                     "in the window, and without a new node"));
     return signIns.isEmpty() ||
                    std::ranges::count(signIns, State::NotChecked, &ProbeReport::status) > 0
                ? Text::tr("This computer could not test the new database password.")
