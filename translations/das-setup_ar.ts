@@ -15228,6 +15228,10 @@ before: %2</source>
         <source>Reason or ticket</source>
         <translation>السبب أو التذكرة</translation>
     </message>
+    <message>
+        <source>History and the runbook keep this text.</source>
+        <translation>يحتفظ السجل ودليل التشغيل بهذا النص.</translation>
+    </message>
 </context>
 <context>
     <name>das::DatabaseCreation</name>

@@ -14964,6 +14964,10 @@ vorher: %2</translation>
         <source>Reason or ticket</source>
         <translation>Grund oder Ticket</translation>
     </message>
+    <message>
+        <source>History and the runbook keep this text.</source>
+        <translation>Der Verlauf und das Runbook bewahren diesen Text auf.</translation>
+    </message>
 </context>
 <context>
     <name>das::DatabaseCreation</name>

@@ -14964,6 +14964,10 @@ antes: %2</translation>
         <source>Reason or ticket</source>
         <translation>Motivo o ticket</translation>
     </message>
+    <message>
+        <source>History and the runbook keep this text.</source>
+        <translation>El historial y el runbook conservan este texto.</translation>
+    </message>
 </context>
 <context>
     <name>das::DatabaseCreation</name>

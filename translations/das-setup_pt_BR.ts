@@ -14964,6 +14964,10 @@ antes: %2</translation>
         <source>Reason or ticket</source>
         <translation>Motivo ou chamado</translation>
     </message>
+    <message>
+        <source>History and the runbook keep this text.</source>
+        <translation>O histórico e o runbook guardam este texto.</translation>
+    </message>
 </context>
 <context>
     <name>das::DatabaseCreation</name>

@@ -14898,6 +14898,10 @@ before: %2</source>
         <source>Reason or ticket</source>
         <translation>原因或工单</translation>
     </message>
+    <message>
+        <source>History and the runbook keep this text.</source>
+        <translation>历史记录和操作手册会保留此文本。</translation>
+    </message>
 </context>
 <context>
     <name>das::DatabaseCreation</name>

@@ -195,6 +195,7 @@ void TestPlanJson::version_2_plan_with_every_key_is_read_whole()
         expected[section] = QJsonObject::fromVariantMap(values);
     };
     expected[u"version"_s] = 3;
+    add(u"cluster"_s, {{u"exists"_s, true}});
     add(u"deploymentSync"_s, {{u"allowPlainHttp"_s, true}});
     add(u"security"_s, {{u"ownClusterLogin"_s, false},
                         {u"closeSparkPage"_s, false}, // The plan has an imported node.

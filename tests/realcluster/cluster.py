@@ -162,9 +162,9 @@ class Cluster:
         return {'PATH': f'{self.folder}/programs:{os.environ["PATH"]}', 'LC_ALL': 'C.UTF-8', 'HOME': str(self.folder),
                 'DAS_SETUP_MYSQL_PASSWORD': self.password, 'DAS_SETUP_SVN_PASSWORD': SVN_PASSWORD}
 
-    def start_das_setup(self, *arguments, output=subprocess.PIPE):
+    def start_das_setup(self, *arguments, output=subprocess.PIPE, stdin=subprocess.DEVNULL):
         return subprocess.Popen([self.program, *map(str, arguments)], cwd=self.folder, text=True,
-                                stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT, env=self.environment())
+                                stdin=stdin, stdout=output, stderr=subprocess.STDOUT, env=self.environment())
 
     def try_das_setup(self, *arguments):
         process = self.start_das_setup(*arguments)

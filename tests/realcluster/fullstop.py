@@ -1,4 +1,6 @@
 """Changes a pair by the full stop, while numbered events arrive and an execution plan raises an alert for each of them."""
+import os
+import pty
 from pathlib import Path
 
 from checks import expect, expect_each_once, expect_eventually, wait_for
@@ -18,7 +20,7 @@ DECLARE_TOTALS = 'CREATE TEMPORARY TABLE totals USING CarbonAnalytics OPTIONS (t
 class FullStop(EventPair):
     """Each event has a batch of its own, so that the execution plan in alerts/ sees its value for the first time."""
 
-    STEPS = ('deploy_to_empty_hosts', 'change_heap_size', 'cure_exchanged_roles')
+    STEPS = ('deploy_to_empty_hosts', 'change_heap_size', 'cure_exchanged_roles', 'change_password_and_undo')
 
     # The following methods are the steps of the test scenario.
 
@@ -58,7 +60,34 @@ class FullStop(EventPair):
         self.expect_nothing_lost('cure', batches)
         self.expect_working_pair()
 
+    def change_password_and_undo(self) -> None:
+        old_password, self.password = self.password, 'second & <password>'
+        self.run_with_password_in_pause('deploy', 'mistyped', self.password)
+        self.run_with_password_in_pause('undo', old_password)
+        self.password = old_password
+        self.expect_working_pair()
+
     # The following methods are helpers that the scenario's steps call.
+
+    def run_with_password_in_pause(self, command: str, *passwords: str) -> None:
+        """Runs the command on a terminal. At each of its questions, the database gets the next of the passwords."""
+        keyboard, terminal = pty.openpty()
+        with self.failover_events('thrift', command, PAIR) as batches:
+            self.wait_for_further_alerts(batches)
+            process = self.start_das_setup(*self.deploy_arguments(command), stdin=terminal)
+            for password in passwords:
+                output = ''
+                while not output.endswith('[y/N]') and (character := process.stdout.read(1)):
+                    output += character
+                expect('the run asks when all servers have stopped', 'Is it done?' in output and not self.servers(), output)
+                self.database.execute(f"ALTER USER das IDENTIFIED BY '{password}'")
+                os.write(keyboard, b'y\n')
+            output = process.stdout.read()
+            expect(f'{command} succeeds', process.wait() == 0, output)
+            self.wait_for_further_alerts(batches)
+        os.close(keyboard)
+        os.close(terminal)
+        self.expect_stored_and_found(batches, PAIR)
 
     def alerts(self):
         """Returns the batches for which a node has raised an alert, with repetitions."""

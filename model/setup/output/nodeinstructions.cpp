@@ -277,7 +277,7 @@ QByteArray updateInstructions(const NodeNeeds &needs, const NodePlan &node,
     QVariantMap values = commonValues(needs, node, stamp, delivery);
     values.insert(restartValues(needs, node, pause));
     values.insert(pauseValues(pause));
-    if (change && !change->isFirstInstallation())
+    if (change && !change->isFirstInstallation() && !change->isUnknown)
         values.insert(changeValues(*change));
     return renderDocument(kUpdateFileName, values);
 }

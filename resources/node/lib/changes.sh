@@ -609,6 +609,7 @@ print_changed_settings() { # EARLIER LATER
 
         # Sets `value_change` for the title of each value that differs, and lists those in `changed_titles`.
         function compare_values(    i, earlier, later) {
+            value_count = 0
             for (i = 1; i <= key_count; i++) {
                 earlier = value_of_plan("earlier", keys[i])
                 later = value_of_plan("later", keys[i])

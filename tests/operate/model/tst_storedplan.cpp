@@ -129,7 +129,7 @@ private slots:
         }
         QCOMPARE(keys.join(u' '),
                  u"source connections/main/driverJar deploymentSync/allowPlainHttp "
-                 "deploymentSync/clientJars security/adminLoginExists "
+                 "deploymentSync/clientJars cluster/exists security/adminLoginExists "
                  "security/clusterLoginExists ssh/user ssh/port "
                  "ssh/keyFile ssh/jumpHost ssh/owner ssh/timeoutSeconds nodes/0/localFolder "
                  "nodes/0/importedFrom nodes/0/imported"_s);

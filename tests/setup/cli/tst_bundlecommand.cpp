@@ -146,12 +146,12 @@ private slots:
     {
         const test::FixedBundleTime fixedTime;
         const QString plan = writeSample();
-        QCOMPARE(runCliCommand({u"bundle"_s, plan, u"--out"_s, path(u"one"_s)}).exitCode,
-                 int(ExitDone));
-        QCOMPARE(runCliCommand({u"bundle"_s, plan, u"--out"_s, path(u"two"_s)}).exitCode,
-                 int(ExitDone));
-        QCOMPARE(runCliCommand({u"bundle"_s, plan, u"--out"_s, path(u"two"_s)}).exitCode,
-                 int(ExitDone));
+        for (const QString &folder : {u"first"_s, u"one"_s, u"two"_s, u"two"_s})
+            QCOMPARE(runCliCommand({u"bundle"_s, plan, u"--out"_s, path(folder)}).exitCode,
+                     int(ExitDone));
+        // After the first set, the plan says that its cluster exists, which changes the runbook.
+        QCOMPARE(readFile(path(u"first/dashboard.zip"_s)).value(),
+                 readFile(path(u"one/dashboard.zip"_s)).value());
         QCOMPARE(snapshotTree(path(u"one"_s)), snapshotTree(path(u"two"_s)));
     }
 

@@ -129,6 +129,7 @@ void TestWalkthrough::bundles_equal_those_from_the_command_line_for_the_saved_pl
     ClusterPlan savedPlan = m_samplePlan;
     savedPlan.security.adminPasswordExists = savedPlan.security.hasCustomAdminPassword;
     savedPlan.security.clusterPasswordExists = savedPlan.security.hasClusterPassword;
+    savedPlan.cluster.exists = true;
     QCOMPARE(*bytes, planToJson(savedPlan));
     QVERIFY(!bytes->contains(kMySqlPassword.toUtf8()) && !bytes->contains(kSvnPassword.toUtf8()));
     verifyNoPasswordLeaks();

@@ -3,6 +3,7 @@
 #include "base/support/oneline.h"
 #include "frame/session/deploymentstate.h"
 #include "frame/widgets/controls.h"
+#include "frame/widgets/fieldhelp.h"
 #include "setup/deploy/causelist.h"
 #include "setup/review/review.h"
 
@@ -73,6 +74,7 @@ CostView::CostView(PlanSession &session)
     m_reason->setObjectName(u"reasonEdit"_s);
     m_reason->setAccessibleName(tr("Reason or ticket"));
     m_reason->setPlaceholderText(m_reason->accessibleName());
+    setHelp(*m_reason, tr("History and the runbook keep this text."));
     m_reason->setMaxLength(kMaxReasonLength);
     connect(m_reason, &QLineEdit::textChanged, this, [this](const QString &text) {
         m_session.deploymentState().nextChange().reason = text;
