@@ -264,7 +264,10 @@ QList<SettingChange> settingsOfNode(ClusterPlan plan, const NodePlan &node)
             value.node.isEmpty() ? value.key : u"node/"_s + value.key.section(u'/', -1);
         const QString text = value.text.isEmpty() ? textOfUnsetValue(key) : value.text;
         if (text != textOfUnsetValue({}))
-            settings.append({.key = key, .title = value.title, .before = {}, .after = text});
+            settings.append({.key = key,
+                             .title = key == "node/id"_L1 ? Text::tr("Node name") : value.title,
+                             .before = {},
+                             .after = text});
     }
     return settings;
 }

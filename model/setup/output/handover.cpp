@@ -18,6 +18,7 @@
 #include "setup/prerequisites/databasesql.h"
 
 #include <QDir>
+#include <QRegularExpression>
 #include <QSet>
 
 #include <algorithm>
@@ -397,19 +398,21 @@ bool mayConcernPublishers(const ClusterChange &change)
 {
     static const QStringList fileNames =
         u"axis2.xml carbon.xml data-bridge-config.xml user-mgt.xml"_s.split(u' ');
-    return change.isUnknown || !change.newNodes.isEmpty() ||
+    return !change.newNodes.isEmpty() ||
            std::ranges::any_of(change.writtenFiles,
                                [](const QString &name) { return fileNames.contains(name); });
 }
 
-/// Returns the lines of the files with which an administrator creates the databases.
+/// Returns the commands of the files with which an administrator creates the databases.
 QSet<QString> databaseCommands(const ProductProfile &profile, const ClusterPlan &originalPlan)
 {
     const ClusterPlan plan = withConnectionsAddedFromJdbcUrls(originalPlan);
     QString text = databaseCreationScript(profile, plan);
     for (const DatabaseConnection &connection : plan.connections)
         text += createDatabasesSql(profile, planForSingleDatabaseServer(plan, connection));
-    const QStringList lines = text.split(u'\n');
+    static const QRegularExpression comment(uR"(^(--|#) .*| -- .*)"_s,
+                                            QRegularExpression::MultilineOption);
+    const QStringList lines = text.remove(comment).split(u'\n');
     return {lines.begin(), lines.end()};
 }
 

@@ -287,7 +287,8 @@ QList<ClusterChange> changesWithNewSet(const OfflineReview &planned, const Deplo
     const bool isLastChangeKnown =
         !earlier.changes.isEmpty() && !earlier.changes.last().unreadableEntry;
     if (review.earlierBundles && !review.hasChanges() && isLastChangeKnown &&
-        input.previousZip.isEmpty())
+        (input.previousZip.isEmpty() ||
+         earlier.changes.last().id == earlier.state.nodes.first().history.installed().deployment))
         return earlier.changes;
     ClusterChange change = changeOfReview(review, plan);
     if (review.earlierBundles)

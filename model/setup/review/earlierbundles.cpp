@@ -86,10 +86,11 @@ struct PreviousZip {
 Result<PreviousZip> openPreviousZip(const QString &path, const ClusterPlan &plan)
 {
     Result<std::unique_ptr<PackSource>> zip = openZipPack(path);
-    if (!zip)
-        return std::unexpected(zip.error());
-    const std::optional<NodeRecord> record = parseNodeRecord(bytesOrEmpty(**zip, kRecordPath));
-    const std::optional<ClusterPlan> stored = readStoredPlan(bytesOrEmpty(**zip, kStoredPlanPath));
+    const auto bytesOf = [&zip](const QString &name) {
+        return zip ? bytesOrEmpty(**zip, name) : QByteArray();
+    };
+    const std::optional<NodeRecord> record = parseNodeRecord(bytesOf(kRecordPath));
+    const std::optional<ClusterPlan> stored = readStoredPlan(bytesOf(kStoredPlanPath));
     if (!record || !stored || stored->node(record->nodeId) == nullptr)
         return fail(
             Text::tr("This is no node bundle. Choose one of the zips that the nodes last got"),

@@ -749,8 +749,9 @@ object_to_wrong_bundle() {
     *) refuse other-product "This bundle is for \"$value\", but $home has \"$version\"." ;;
     esac
     if is_for_other_node && differs title; then
-        object other-node "This bundle is for $value, but $home is $installed_value. Never turn a copy of a node into" \
-            "another node, because both would have the same index ID."
+        object other-node "This bundle is for $value, but $home is $installed_value. Accept that only if the sender" \
+            "has changed its name or domain. Never turn a copy of a node into another node, because both would have" \
+            "the same index ID."
     fi
     if differs bundle && [ "$bundle_id" \< "$installed_value" ]; then
         get "$record" time

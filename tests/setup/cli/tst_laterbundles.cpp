@@ -122,6 +122,14 @@ private slots:
             {"missing or damaged"});
     }
 
+    void zip_of_the_newest_set_keeps_its_steps()
+    {
+        m_plan.connection().host = u"192.0.2.54"_s;
+        bundle({"copy-databases.sh"}, {});
+        run({u"bundle"_s, u"--out"_s, path(u"out"_s), u"--previous"_s, path(u"out/node1.zip"_s)},
+            {"Copies the moved databases"}, {"needs no restart"});
+    }
+
     void previous_zip_must_be_a_bundle_of_the_cluster()
     {
         const auto refusal = [this](const QString &zip) {
@@ -131,7 +139,8 @@ private slots:
                                      path(u"other"_s), u"--previous"_s, zip});
             return result.exitCode == ExitDone ? QByteArray() : result.err;
         };
-        QVERIFY(refusal(m_plan.source).contains("no node bundle"));
+        for (const QString &file : {m_plan.source, path(u"missing.zip"_s), path(u"plan.dasplan"_s)})
+            QVERIFY2(refusal(file).contains("no node bundle"), qPrintable(file));
         m_plan.cluster.domain = u"other.domain"_s;
         for (NodePlan &node : m_plan.nodes)
             node.ip.replace("192.0.2."_L1, "198.51.100."_L1);
@@ -153,7 +162,9 @@ private slots:
         m_plan.nodes.last().id = u"second"_s;
         bundle({"Node name: node2 → second", "second.zip goes to the folder of node2",
                 "--accept other-node", "needs no restart"},
-               {"New node", "Removed node", "Stop all nodes"});
+               {"New node", "Removed node", "Stop all nodes", "Creates the databases"});
+        QVERIFY(bytesOrEmpty(*openZipPack(path(u"out/second.zip"_s)).value(), kUpdateFileName)
+                    .contains("systemctl stop das-node2"));
     }
 
     void reason_is_kept_by_the_runbook_and_the_record()

@@ -1,3 +1,4 @@
+#include "cli/frame/commandcontext.h"
 #include "frame/session/connectiontests.h"
 #include "setup/deploy/deploypage.h"
 #include "support/clirun.h"
@@ -93,6 +94,10 @@ private slots:
         secrets.setPermissions(QFileDevice::ReadOwner | QFileDevice::WriteOwner);
         secrets.write(R"({"mysql.password":"mysql-pass","svn.password":"svn-pass"})");
         secrets.close();
+        // The window has recorded that the cluster exists, but both sets are to be its first one.
+        QVERIFY_OK(updatePlanFile(fixture.plan, [](ClusterPlan &plan) {
+            QVERIFY(std::exchange(plan.cluster.exists, false));
+        }));
         const test::CliRun run =
             test::runCliCommand({u"bundle"_s, fixture.plan, u"--out"_s, fixture.path(u"cli"_s),
                                  u"--secrets"_s, secrets.fileName()});
@@ -349,7 +354,7 @@ private slots:
         QCOMPARE(fixture.headline(), question);
         QVERIFY(driver.find(u"reviewChanges"_s)->isVisible());
         QVERIFY(driver.find(u"reviewChanges"_s)->accessibleDescription().endsWith(u"→ 30."_s));
-        QCOMPARE(driver.find<QTabBar>(u"reviewTabs"_s)->tabText(2), u"7 changed files"_s);
+        QCOMPARE(driver.find<QTabBar>(u"reviewTabs"_s)->tabText(1), u"7 changed files"_s);
         driver.next();
         driver.waitForDetail(u"Stop all nodes"_s);
         QCOMPARE(fixture.headline(), u"7 bundles with 1 change"_s);

@@ -137,6 +137,8 @@ void TestWalkthrough::bundles_equal_those_from_the_command_line_for_the_saved_pl
 
     qputenv("DAS_SETUP_MYSQL_PASSWORD", kMySqlPassword.toUtf8());
     qputenv("DAS_SETUP_SVN_PASSWORD", kSvnPassword.toUtf8());
+    savedPlan.cluster.exists = false; // The wizard has made a first set.
+    QVERIFY_OK(writeFile(savedPlanFile, planToJson(savedPlan), kPublicFileMode));
     const test::CliRun run =
         test::runCliCommand({u"bundle"_s, savedPlanFile, u"--out"_s, m_user->path(u"command"_s)});
     QVERIFY2(run.exitCode == 0, run.err.constData());
