@@ -6,6 +6,8 @@
 #include "setup/run/phases.h"
 #include "setup/services/trypasswords.h"
 
+#include <algorithm>
+
 namespace das {
 
 namespace {
@@ -56,10 +58,18 @@ void awaitPresentPasswords(const Rollout &run)
 
 } // namespace
 
+bool canAwaitPasswords(const Rollout &run)
+{
+    const auto usesNewDatabase = [](const PendingChanges &pending) {
+        return pending.changes.effects.usesNewDatabase;
+    };
+    return run.callbacks.askInPause && run.schedule.stopsAllServers &&
+           !(run.createsDatabases && std::ranges::any_of(run.comparison.pending, usesNewDatabase));
+}
+
 Result<> findAwaitedPasswords(Rollout &run)
 {
-    if (!run.callbacks.askInPause || run.request.kind == DeploymentKind::DryRun ||
-        !run.schedule.stopsAllServers)
+    if (run.request.kind == DeploymentKind::DryRun || !canAwaitPasswords(run))
         return {};
     AwaitedPasswords &awaited = run.awaitedPasswords;
     awaited.present = awaited.next = {
@@ -70,12 +80,11 @@ Result<> findAwaitedPasswords(Rollout &run)
         awaited.next.secrets.insert(passwordsInRestoredFiles(run, &FileChange::after));
     const QStringList changedNames = run.result.review.value_or(Review()).changedPasswordNames;
     for (const QString &name : changedNames) {
-        // New databases are created before the pause, with the new password.
-        if ((name != kDatabasePasswordName || !run.createsDatabases) &&
-            !refusalsOf(run, {name}, awaited.next).isEmpty() &&
+        if (!refusalsOf(run, {name}, awaited.next).isEmpty() &&
             refusalsOf(run, {name}, awaited.present).isEmpty())
             awaited.names.append(name);
     }
+    run.createsDatabases &= !awaited.names.contains(kDatabasePasswordName);
     return {};
 }
 

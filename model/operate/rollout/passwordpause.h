@@ -8,8 +8,12 @@
 
 namespace das {
 
-/// The phase that sets Rollout::awaitedPasswords. It has those that a full stop replaces, if their
-/// server still takes only the present one, and if the user can be asked.
+/// Returns true if all servers stop, and the user can be asked then. A run that must create a
+/// database cannot wait, because it needs the new password before the pause.
+bool canAwaitPasswords(const Rollout &run);
+
+/// The phase that sets Rollout::awaitedPasswords to the changed passwords whose server still takes
+/// only the present one.
 Result<> findAwaitedPasswords(Rollout &run);
 
 /// Waits until the servers take the awaited passwords. If the user goes back instead, a deployment

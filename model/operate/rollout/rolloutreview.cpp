@@ -1,5 +1,6 @@
 #include "operate/rollout/rolloutphases.h"
 
+#include "operate/rollout/passwordpause.h"
 #include "operate/status/indexgap.h"
 
 #include <algorithm>
@@ -144,8 +145,8 @@ Result<> reviewRollout(Rollout &run)
     review.hasUnreachableFormerNodes = !schedule.unreachableFormerNodes.isEmpty();
     review.stopsServers = schedule.stopsServers;
     review.stopsAllServers = schedule.stopsAllServers;
-    if (schedule.stopsAllServers && (review.changedPasswordNames.contains(kDatabasePasswordName) ||
-                                     review.changedPasswordNames.contains(kSvnPasswordName)))
+    if (canAwaitPasswords(run) && (review.changedPasswordNames.contains(kDatabasePasswordName) ||
+                                   review.changedPasswordNames.contains(kSvnPasswordName)))
         review.notes.append(Text::tr("Do not change the password on its server yet. The run waits "
                                      "for that when all servers have stopped."));
     review.eventLossWarning = eventLossWarning(run);

@@ -76,11 +76,12 @@ class TestPasswordPause : public QObject {
             callbacks.askInPause = [this](const QString &task, const QString & /*question*/) {
                 return answer(task);
             };
+        // The sample pack has no scripts for tables, which only a run that waits does not need.
         const Result<RolloutResult> result =
             deployOnHosts(input, {.kind = kind},
                           {.access = sshAccessFromPlan(m_cluster.plan),
                            .skipsHostChecks = true,
-                           .createsDatabases = false},
+                           .createsDatabases = !answers.isEmpty()},
                           callbacks);
         if (result && kind == DeploymentKind::History)
             return result->history.last().describeChanges().join(u'\n');
