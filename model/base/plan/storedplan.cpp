@@ -122,17 +122,17 @@ void matchPresenceOfEntry(QList<Entry> &entries, const QList<Entry> &stored,
         entries.removeAt(index);
 }
 
-/// Gives the nodes of `plan` the names that they have in `other`, and returns those changes.
-QList<SettingChange> renameNodesAsIn(ClusterPlan &plan, const ClusterPlan &other)
+/// Gives the nodes of `renamed` the names that they have in `model`, and returns those changes.
+QList<SettingChange> renameNodesAsIn(ClusterPlan &renamed, const ClusterPlan &model)
 {
     QList<SettingChange> changes;
-    for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
-        const NodePlan *same = findSameNode(other, plan.nodes.at(i));
-        if (same != nullptr && same->id != plan.nodes.at(i).id && !same->ip.isEmpty() &&
-            plan.node(same->id) == nullptr)
+    for (qsizetype i = 0; i < renamed.nodes.size(); ++i) {
+        const NodePlan *same = findSameNode(model, renamed.nodes.at(i));
+        if (same != nullptr && same->id != renamed.nodes.at(i).id && !same->ip.isEmpty() &&
+            renamed.node(same->id) == nullptr)
             changes.append({.key = u"nodes/%1/id"_s.arg(same->endpoint()),
                             .title = Text::tr("Node name"),
-                            .before = std::exchange(plan.nodes[i].id, same->id),
+                            .before = std::exchange(renamed.nodes[i].id, same->id),
                             .after = same->id});
     }
     return changes;

@@ -1,8 +1,8 @@
 #include "operate/rollout/passwordpause.h"
 
-#include "base/pack/homeinmemory.h"
 #include "base/support/text.h"
 #include "setup/change/secretchoice.h"
+#include "setup/change/settingeffects.h"
 #include "setup/run/phases.h"
 #include "setup/services/trypasswords.h"
 
@@ -12,23 +12,36 @@ namespace das {
 
 namespace {
 
-/// Returns the passwords in one `version` of the files that an undo restores.
-Secrets passwordsInRestoredFiles(const Rollout &run, QByteArray FileChange::*version)
+/// Reads the passwords that the nodes have before and after an undo. Their own files say which
+/// datasource is in use, so the restored ones alone do not tell.
+void readPasswordsOfUndo(Rollout &run)
 {
-    Secrets passwords;
-    for (const NodePlan &node : run.input.plan.nodes) {
-        HomeInMemory home;
-        for (const FileChange &file : run.restoredFiles.value(node.id))
-            home.files.insert(file.path, {.bytes = file.*version});
-        passwords.insert(installedPasswords(run.input, node, home));
+    AwaitedPasswords &awaited = run.awaitedPasswords;
+    awaited.present.secrets = awaited.next.secrets = {};
+    const QStringList nodes = run.nodeIds();
+    const QList<SentFiles> homes = run.hosts.readFiles(nodes);
+    for (qsizetype i = 0; i < nodes.size(); ++i) {
+        if (!homes[i])
+            continue;
+        const NodePlan &node = *run.input.plan.node(nodes[i]);
+        awaited.present.secrets.insert(installedPasswords(run.input, node, *homes[i]));
+        awaited.next.secrets.insert(installedPasswords(
+            run.input, node, withChanges(*homes[i], run.restoredFiles.value(node.id))));
     }
-    return passwords;
 }
 
-QStringList refusalsOf(const Rollout &run, const QStringList &names, const ProbeInput &input)
+PasswordVerdict verdictOn(const Rollout &run, const QString &name, const ProbeInput &input)
 {
-    return refusalsOfPasswords(names, input,
-                               [&run] { return run.stopRequest() == StopRequest::Now; });
+    return judgePassword(name, input, [&run] { return run.stopRequest() == StopRequest::Now; });
+}
+
+/// Returns the refusals of the awaited passwords, with the values that `input` has for them.
+QStringList refusalsOf(const Rollout &run, const ProbeInput &input)
+{
+    QStringList refusals;
+    for (const QString &name : run.awaitedPasswords.names)
+        refusals += verdictOn(run, name, input).refusals;
+    return refusals;
 }
 
 QString describeTask(const Rollout &run)
@@ -44,9 +57,8 @@ QString describeTask(const Rollout &run)
 /// Makes sure that the servers take the present passwords again, unless the user gives up.
 void awaitPresentPasswords(const Rollout &run)
 {
-    const AwaitedPasswords &awaited = run.awaitedPasswords;
     for (;;) {
-        const QStringList refusals = refusalsOf(run, awaited.names, awaited.present);
+        const QStringList refusals = refusalsOf(run, run.awaitedPasswords.present);
         if (refusals.isEmpty() ||
             !run.callbacks.askInPause(
                 refusals.join(u'\n'),
@@ -58,30 +70,37 @@ void awaitPresentPasswords(const Rollout &run)
 
 } // namespace
 
-bool canAwaitPasswords(const Rollout &run)
+QStringList findPasswordsForPause(const Rollout &run, const Review &review)
 {
     const auto usesNewDatabase = [](const PendingChanges &pending) {
         return pending.changes.effects.usesNewDatabase;
     };
-    return run.callbacks.askInPause && run.schedule.stopsAllServers &&
-           !(run.createsDatabases && std::ranges::any_of(run.comparison.pending, usesNewDatabase));
+    if (!run.callbacks.askInPause || !run.schedule.stopsAllServers ||
+        (run.createsDatabases && std::ranges::any_of(run.comparison.pending, usesNewDatabase)))
+        return {};
+    QStringList names = review.changedPasswordNames;
+    names.removeIf([](const QString &name) {
+        return name != kDatabasePasswordName && name != kSvnPasswordName;
+    });
+    return names;
 }
 
 Result<> findAwaitedPasswords(Rollout &run)
 {
-    if (run.request.kind == DeploymentKind::DryRun || !canAwaitPasswords(run))
+    const QStringList names = findPasswordsForPause(run, run.result.review.value_or(Review()));
+    if (names.isEmpty() || run.request.kind == DeploymentKind::DryRun)
         return {};
     AwaitedPasswords &awaited = run.awaitedPasswords;
     awaited.present = awaited.next = {
         .plan = run.input.plan, .profile = run.input.profile, .secrets = run.input.secrets};
-    awaited.present.secrets.insert(run.isUndo() ? passwordsInRestoredFiles(run, &FileChange::before)
-                                                : replacedPasswords(run));
     if (run.isUndo())
-        awaited.next.secrets.insert(passwordsInRestoredFiles(run, &FileChange::after));
-    const QStringList changedNames = run.result.review.value_or(Review()).changedPasswordNames;
-    for (const QString &name : changedNames) {
-        if (!refusalsOf(run, {name}, awaited.next).isEmpty() &&
-            refusalsOf(run, {name}, awaited.present).isEmpty())
+        readPasswordsOfUndo(run);
+    else
+        awaited.present.secrets.insert(replacedPasswords(run));
+    for (const QString &name : names) {
+        // A server that cannot be tested may still have the present password.
+        if (!verdictOn(run, name, awaited.next).isAccepted &&
+            verdictOn(run, name, awaited.present).refusals.isEmpty())
             awaited.names.append(name);
     }
     run.createsDatabases &= !awaited.names.contains(kDatabasePasswordName);
@@ -98,7 +117,7 @@ void awaitPasswords(Rollout &run)
         run.isUndo() ? Text::tr("Is it done? Otherwise the servers start anyway, and may fail.")
                      : Text::tr("Is it done? Otherwise the nodes start with their previous files.");
     for (QString task = describeTask(run); run.callbacks.askInPause(task, question);) {
-        const QStringList refusals = refusalsOf(run, awaited.names, awaited.next);
+        const QStringList refusals = refusalsOf(run, awaited.next);
         if (refusals.isEmpty())
             return awaited.names.clear();
         task = refusals.join(u'\n');

@@ -8,12 +8,13 @@
 
 namespace das {
 
-/// Returns true if all servers stop, and the user can be asked then. A run that must create a
-/// database cannot wait, because it needs the new password before the pause.
-bool canAwaitPasswords(const Rollout &run);
+/// Returns the names of the services' passwords that `review` changes, if the run can wait for
+/// them. That needs a full stop and a user to ask. A run that must create a database cannot wait,
+/// because it needs the new password before the pause.
+QStringList findPasswordsForPause(const Rollout &run, const Review &review);
 
-/// The phase that sets Rollout::awaitedPasswords to the changed passwords whose server still takes
-/// only the present one.
+/// The phase that sets Rollout::awaitedPasswords to those of them whose server is not known to take
+/// the next value, and does not refuse the present one.
 Result<> findAwaitedPasswords(Rollout &run);
 
 /// Waits until the servers take the awaited passwords. If the user goes back instead, a deployment

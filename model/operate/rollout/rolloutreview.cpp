@@ -145,8 +145,7 @@ Result<> reviewRollout(Rollout &run)
     review.hasUnreachableFormerNodes = !schedule.unreachableFormerNodes.isEmpty();
     review.stopsServers = schedule.stopsServers;
     review.stopsAllServers = schedule.stopsAllServers;
-    if (canAwaitPasswords(run) && (review.changedPasswordNames.contains(kDatabasePasswordName) ||
-                                   review.changedPasswordNames.contains(kSvnPasswordName)))
+    if (!findPasswordsForPause(run, review).isEmpty())
         review.notes.append(Text::tr("Do not change the password on its server yet. The run waits "
                                      "for that when all servers have stopped."));
     review.eventLossWarning = eventLossWarning(run);

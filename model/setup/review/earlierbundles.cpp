@@ -27,7 +27,7 @@ NodeHistory historyOfFiles(const PackSource &files, const ClusterPlan &plan, con
 
 /// Adds `files` if they are a bundle of `node`, which may have had another name.
 void addEarlierBundle(EarlierBundles &earlier, const ClusterPlan &plan, const NodePlan &node,
-                      std::shared_ptr<const PackSource> files)
+                      const std::shared_ptr<const PackSource> &files)
 {
     const NodeHistory history = historyOfFiles(*files, plan, node);
     const std::optional<ClusterPlan> stored = history.storedPlan();
@@ -36,7 +36,7 @@ void addEarlierBundle(EarlierBundles &earlier, const ClusterPlan &plan, const No
         !compareNodeHistories(plan, {{node.id, history}}, NodePlace::Hosts).foreignNodes.isEmpty())
         return;
     earlier.state.nodes.append({.node = node.id, .history = history});
-    earlier.zipByNode.insert(node.id, std::move(files));
+    earlier.zipByNode.insert(node.id, files);
 }
 
 /// Adds the folders that were written for the nodes, whose servers may run in copies of them.

@@ -115,15 +115,13 @@ QStringList tryChangedPasswords(const PasswordChange &change, Readiness &readine
     return refusals;
 }
 
-QStringList refusalsOfPasswords(const QStringList &names, const ProbeInput &input,
-                                const CancelCheck &isCancelled)
+PasswordVerdict judgePassword(const QString &name, const ProbeInput &input,
+                              const CancelCheck &isCancelled)
 {
-    QStringList refusals;
-    if (names.contains(kDatabasePasswordName))
-        refusals += trySignIn(ServiceId::Databases, input, isCancelled).refusals;
-    if (names.contains(kSvnPasswordName))
-        refusals += trySignIn(ServiceId::Subversion, input, isCancelled).refusals;
-    return refusals;
+    const ServiceId id = name == kSvnPasswordName ? ServiceId::Subversion : ServiceId::Databases;
+    const SignInTrial trial = trySignIn(id, input, isCancelled);
+    return {.isAccepted = Readiness{.rows = trial.rows}.hasSignedIn(id),
+            .refusals = trial.refusals};
 }
 
 QStringList failuresAgainstChange(const PasswordChange &change, Readiness &readiness,

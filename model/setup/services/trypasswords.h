@@ -21,9 +21,15 @@ struct PasswordChange {
 QStringList tryChangedPasswords(const PasswordChange &change, Readiness &readiness,
                                 const CancelCheck &isCancelled);
 
-/// Signs in with the passwords `names` of `input`, and returns a sentence for each refusal.
-QStringList refusalsOfPasswords(const QStringList &names, const ProbeInput &input,
-                                const CancelCheck &isCancelled);
+/// A password is neither accepted nor refused if this computer cannot reach its server.
+struct PasswordVerdict {
+    bool isAccepted = false;
+    QStringList refusals = {}; ///< A sentence for each refusal.
+};
+
+/// Signs in with the password `name` of `input`, which is that of Subversion or of the databases.
+PasswordVerdict judgePassword(const QString &name, const ProbeInput &input,
+                              const CancelCheck &isCancelled);
 
 /// Calls tryChangedPasswords(), and returns its refusals after the earlier tests that still count
 /// as failed.

@@ -2,6 +2,7 @@
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
 #include "operate/rollout/deployonhosts.h"
+#include "operate/status/hostclient.h"
 #include "support/mariadbserver.h"
 #include "support/networksandbox.h"
 #include "support/resultmacros.h"
@@ -24,7 +25,7 @@ const QString kNewPassword = u"new-Passw0rd"_s;
 
 /// What the user does when the run asks in the pause.
 struct Answer {
-    QString passwordOnServer;
+    QString passwordOnServer; ///< Empty to leave the server alone.
     bool goesOn = true;
 };
 
@@ -54,7 +55,8 @@ class TestPasswordPause : public QObject {
         if (m_answers.isEmpty())
             return false;
         const Answer next = m_answers.takeFirst();
-        return setPasswordOnServer(next.passwordOnServer) && next.goesOn;
+        return (next.passwordOnServer.isEmpty() || setPasswordOnServer(next.passwordOnServer)) &&
+               next.goesOn;
     }
 
     /// Returns the first failure of the run. Without `answers`, nobody can be asked.
@@ -136,6 +138,13 @@ class TestPasswordPause : public QObject {
         verifyNodeRunsWith(kOldPassword);
     }
 
+    void run_waits_if_the_server_cannot_be_tested()
+    {
+        m_mysql.stop();
+        QCOMPARE(run(DeploymentKind::Deploy, kNewPassword, {{.passwordOnServer = {}}}), QString());
+        verifyNodeRunsWith(kNewPassword);
+    }
+
 private slots:
     void initTestCase()
     {
@@ -157,6 +166,7 @@ private slots:
         plan.deploymentSync = {};
         plan.spark = {};
         plan.security = {};
+        plan.databases.metrics = {};
         plan.nodes.first().roles |= Role::Analyzer | Role::Indexer | Role::Dashboard;
         QCOMPARE(run(DeploymentKind::Deploy, kOldPassword, {}), QString());
     }
@@ -167,6 +177,7 @@ private slots:
         DAS_RUN_STEP(way_back_waits_for_the_previous_password());
         DAS_RUN_STEP(password_changes_in_the_pause());
         DAS_RUN_STEP(undo_waits_for_the_previous_password());
+        DAS_RUN_STEP(run_waits_if_the_server_cannot_be_tested());
     }
 };
 

@@ -272,7 +272,7 @@ private slots:
     {
         m_plan.databases.users.name = u"other"_s;
         bundle({"/other replaces", "1. Database administrator"}, {"receiver URL"});
-        m_plan.nodes[1].id = u"node3"_s;
+        m_plan.nodes[1].id = m_plan.nodes[1].database = u"node3"_s;
         m_plan.nodes[1].ip = u"192.0.2.99"_s;
         const QByteArrayList steps{"1. Firewall",
                                    "2. Database administrator",

@@ -107,9 +107,9 @@ RunCallbacks withDialogs(RunCallbacks callbacks, ClusterTask &task, const Cluste
                                 answer);
         });
     };
-    callbacks.askInPause = [&task](const QString &text, const QString &question) {
-        return task.ask<bool>([&task, text, question](const auto &answer) {
-            task.owner().dialogs().confirm(question, text, Text::tr("&Test and continue"),
+    callbacks.askInPause = [&task](const QString &detail, const QString &question) {
+        return task.ask<bool>([&task, detail, question](const auto &answer) {
+            task.owner().dialogs().confirm(question, detail, Text::tr("&Test and continue"),
                                            Text::tr("No"), answer);
         });
     };
