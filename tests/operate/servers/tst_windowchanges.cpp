@@ -152,10 +152,11 @@ private:
         const QString zipPath = m_cluster.path(u"bundles/receiver2.zip"_s);
         const QByteArray zip = readFile(zipPath).value();
         m_cluster.plan.nodes[1].heapSize = u"950m"_s;
+        // A new password is no failure while the server takes the one of the earlier bundles.
+        QVERIFY(m_mysql.execute({u"ALTER USER 'das'@'127.0.0.1' IDENTIFIED BY 'another'"_s}));
         qputenv(kDatabasePasswordVariable, "mistyped");
         verifyRefusal(bundle, "Access denied");
         qputenv(kDatabasePasswordVariable, "db-Passw0rd");
-        QVERIFY(m_mysql.execute({u"ALTER USER 'das'@'127.0.0.1' IDENTIFIED BY 'another'"_s}));
         QCOMPARE(runAsColleague(u"test --only databases"_s).exitCode, 1);
         for (const QString &command : {bundle, u"deploy --local --yes"_s})
             verifyRefusal(command, "refused the sign-in");
