@@ -36,7 +36,7 @@ struct EditRule {
     /// True if the configuration file may be missing from a product pack.
     bool isOptional = false;
 
-    // How a node's record has the value. See setup/change/nodesettings.h.
+    // The next members describe the setting in a node's record; see setup/change/nodesettings.h.
 
     /// The name under which the record has the value as it is, or an empty string. It is the key in
     /// the plan, unless there is a `settingLabel`.

@@ -22,7 +22,8 @@ struct DeploymentInput {
     /// The names of those `secrets` that the user wants to give to nodes that have another password
     /// already. The other ones are only remembered, and may be out of date.
     QStringList newPasswordNames = {};
-    QString reason = {}; ///< Why the change is made, such as a ticket. The history keeps it.
+    /// The user's reason for the change, such as a ticket number, for the history and the runbook.
+    QString reason = {};
     /// The path of a zip of the last set, which counts in place of those in the output folder.
     QString previousZip = {};
 };

@@ -11,7 +11,7 @@
 
 namespace das {
 
-/// What a change of the cluster does to a node or a service.
+/// The mark that the card of a node or a service has in the drawing of a change.
 enum class CardChange : quint8 { None, New, Changed, Removed };
 
 /// The status that the cluster diagram shows for one node, service, ZooKeeper server or arrow.

@@ -23,7 +23,7 @@ namespace {
 const QString kOldPassword = u"old-Passw0rd"_s;
 const QString kNewPassword = u"new-Passw0rd"_s;
 
-/// What the user does when the run asks in the pause.
+/// The simulated user's reply to one question of a run whose servers are stopped.
 struct Answer {
     QString passwordOnServer; ///< Empty to leave the server alone.
     bool goesOn = true;
@@ -39,7 +39,7 @@ class TestPasswordPause : public QObject {
     test::SshCluster m_cluster;
     test::MariaDbServer m_mysql;
     QList<Answer> m_answers;
-    QStringList m_tasks; ///< What the last run has told the user in its pause.
+    QStringList m_tasks; ///< The instructions that came with the questions of the last run.
     int m_serversRunningInPause = 0;
 
     bool setPasswordOnServer(const QString &password)

@@ -9,7 +9,7 @@ namespace das {
 
 struct PastDeployment;
 
-/// What the user has entered for the next deployment only. DeploymentInput describes the members.
+/// The inputs that apply only to the next deployment. DeploymentInput describes the members.
 struct NextChange {
     QString reason = {};
     QString previousZip = {};
