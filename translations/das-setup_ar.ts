@@ -14375,8 +14375,8 @@
         <translation>يُثبَّت %1.zip في مجلد %2، وتحتفظ خدمته باسمها.</translation>
     </message>
     <message>
-        <source>The nodes ask for %1.</source>
-        <translation>تطلب العقد %1.</translation>
+        <source>A node may ask for %1.</source>
+        <translation>قد تطلب إحدى العقد %1.</translation>
     </message>
     <message>
         <source>Find out what changes</source>

@@ -14167,8 +14167,8 @@
         <translation>%1.zip gehört in den Ordner von %2, dessen Dienst seinen Namen behält.</translation>
     </message>
     <message>
-        <source>The nodes ask for %1.</source>
-        <translation>Die Knoten verlangen %1.</translation>
+        <source>A node may ask for %1.</source>
+        <translation>Ein Knoten kann %1 verlangen.</translation>
     </message>
     <message>
         <source>Find out what changes</source>

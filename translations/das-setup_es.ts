@@ -14167,8 +14167,8 @@
         <translation>%1.zip va a la carpeta de %2, cuyo servicio conserva su nombre.</translation>
     </message>
     <message>
-        <source>The nodes ask for %1.</source>
-        <translation>Los nodos piden %1.</translation>
+        <source>A node may ask for %1.</source>
+        <translation>Un nodo puede pedir %1.</translation>
     </message>
     <message>
         <source>Find out what changes</source>

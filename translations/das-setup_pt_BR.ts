@@ -14167,8 +14167,8 @@
         <translation>%1.zip vai para a pasta de %2, cujo serviço mantém o nome.</translation>
     </message>
     <message>
-        <source>The nodes ask for %1.</source>
-        <translation>Os nós pedem %1.</translation>
+        <source>A node may ask for %1.</source>
+        <translation>Um nó pode pedir %1.</translation>
     </message>
     <message>
         <source>Find out what changes</source>

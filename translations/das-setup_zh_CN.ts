@@ -14115,8 +14115,8 @@
         <translation>%1.zip 安装到 %2 的文件夹，其服务保留原名。</translation>
     </message>
     <message>
-        <source>The nodes ask for %1.</source>
-        <translation>节点会要求 %1。</translation>
+        <source>A node may ask for %1.</source>
+        <translation>节点可能会要求 %1。</translation>
     </message>
     <message>
         <source>Find out what changes</source>

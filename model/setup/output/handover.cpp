@@ -217,7 +217,7 @@ QString taskOfInstallation(const ClusterChange &change)
                     .arg(same->id, oneLine(node.id)));
     }
     if (!change.risksOnNodes.isEmpty())
-        sentences.append(Text::tr("The nodes ask for %1.")
+        sentences.append(Text::tr("A node may ask for %1.")
                              .arg(u"--accept "_s + change.risksOnNodes.join(u" --accept "_s)));
     return sentences.join(u' ');
 }
