@@ -297,7 +297,7 @@ private slots:
         QVERIFY(window.driver.find<QRadioButton>(u"homesTargetRadio"_s)->isChecked());
     }
 
-    void new_password_is_deployed_only_after_a_successful_connection_test()
+    void new_password_is_taken_while_its_server_has_the_old_one()
     {
         LocalClusterFixture window;
         window.deployAndVerifyReviewedFiles(u"homes"_s);
@@ -306,17 +306,8 @@ private slots:
         const Secrets passwords = window.driver.session().passwords().all();
         window.driver.click(u"changePasswordButton"_s);
         window.driver.fill(u"newPasswordEdit"_s, u"db-mistyped"_s);
-        window.driver.click(u"useNewPasswordButton"_s);
-        QTRY_VERIFY(window.labelText(u"newPasswordState"_s).contains(u"Access denied"_s));
+        QVERIFY(window.labelText(u"newPasswordAdvice"_s).startsWith(u"Do not change it"_s));
         window.driver.click(u"cancelNewPasswordButton"_s);
-        QCOMPARE(window.driver.session().passwords().all(), passwords);
-
-        window.collectReviewedFiles();
-        window.driver.click(u"changePasswordButton"_s);
-        window.driver.fill(u"newPasswordEdit"_s, u"db-new"_s);
-        window.driver.click(u"useNewPasswordButton"_s);
-        QTRY_VERIFY(window.labelText(u"newPasswordState"_s).contains(u"Access denied"_s));
-        window.collectReviewedFiles(); // This leaves the page, which also cancels the change.
         QCOMPARE(window.driver.session().passwords().all(), passwords);
 
         window.driver.session().passwords().set(kDatabasePasswordName, u"db-refused"_s);
@@ -326,11 +317,13 @@ private slots:
         QCOMPARE(window.driver.wizard().findChild<QWidget *>(u"deployPasswordButton"_s), nullptr);
         window.driver.saveScreenshot(u"review-password-refused"_s);
 
-        window.setDatabaseSignInResult(State::Passed);
         window.driver.click(u"changePasswordButton"_s);
         window.driver.fill(u"newPasswordEdit"_s, u"db-new"_s);
         window.driver.click(u"useNewPasswordButton"_s);
         QTRY_VERIFY(!window.driver.find(u"passwordChange"_s)->isVisible());
+        QCOMPARE(window.driver.session().passwords().newNames(),
+                 QStringList(kDatabasePasswordName));
+        window.setDatabaseSignInResult(State::Passed);
         window.deployAndVerifyReviewedFiles(u"homes"_s);
         const QByteArray contents = window.productFiles().values().join();
         QVERIFY(contents.contains("db-new") && !contents.contains("db-works"));

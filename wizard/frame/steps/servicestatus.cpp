@@ -45,6 +45,8 @@ StepStatus statusOfService(const ReadinessRow &service, const ConnectionTestCoun
     using enum ReadinessRow::Observation;
     if (service.observation == DatabasesMissing)
         return {unpreparedDatabasesText(service.names.size()), State::Warning};
+    if (service.observation == AwaitsNewPassword)
+        return {Text::tr("Gets the new password later"), State::NotChecked};
     if (service.state() == State::Error)
         return {.state = State::Error};
     if (missingJarCount > 0)
@@ -72,7 +74,8 @@ bool reportsMissingJars(const PlanSession &session)
 QList<ServiceStatus> serviceStatuses(const PlanSession &session, ServiceIds ids)
 {
     const ConnectionTests &tests = session.connectionTests();
-    const Readiness readiness = tests.readiness(session.packs(), ids);
+    Readiness readiness = tests.readiness(session.packs(), ids);
+    readiness.expectRefusals(session.passwords().newNames());
     const QStringList missingJars =
         reportsMissingJars(session) ? readiness.missingJarNames() : QStringList();
     QList<ServiceStatus> services;
@@ -124,7 +127,9 @@ TopologyState drawingStateOfSession(const PlanSession &session)
     for (const ServiceStatus &service : services) {
         DiagramElementState &card = state.elements[service.cardId];
         const State mark = service.status.state;
-        if (card.mark >= State::Warning && card.mark > mark)
+        if (service.readiness.observation == ReadinessRow::Observation::AwaitsNewPassword)
+            card.issue.clear(); // The refusal is expected.
+        else if (card.mark >= State::Warning && card.mark > mark)
             continue; // The card shows an issue that is worse.
         card.mark = mark;
         if (mark < State::Warning)
