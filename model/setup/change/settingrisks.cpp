@@ -32,7 +32,7 @@ constexpr RiskRule kRiskRules[]{
     {kClusterPasswordRisk, RiskTrigger::AnyChange, RiskScope::HasRun, kSplitClusterText},
     {kPurgingRisk, RiskTrigger::Lower, RiskScope::HasRun,
      "Older events will be deleted, and on DAS also the older results of Spark scripts."_L1},
-    {kDataLeftBehindRisk, RiskTrigger::FromOwn, RiskScope::HasRun,
+    {kDataLeftBehindRisk, RiskTrigger::Moved, RiskScope::HasRun,
      "This command copies no data from the old database. The sender must have that done before the start."_L1},
     {kRegistryLossRisk, RiskTrigger::ToReplace, RiskScope::HasRun,
      "The server deletes the dashboards and settings in its local registry."_L1},
@@ -58,6 +58,26 @@ bool isLowerNumber(const QString &value, const QString &other)
            (!other.contains(number) || value.toDouble() < other.toDouble());
 }
 
+/// Returns "HOST:PORT/NAME" for each server of a `place` such as "hbase:zk1,zk2:2181/hbase".
+QStringList placesOnServers(QString place)
+{
+    static const QRegularExpression prefix(uR"(\Ahbase:(?=[^/]*:))"_s);
+    place.remove(prefix);
+    const QString name = place.section(u'/', 1);
+    QStringList servers = place.section(u'/', 0, 0).split(u',');
+    const QString port = servers.last().section(u':', -1);
+    for (QString &server : servers)
+        server = u"%1/%2"_s.arg(server.contains(u':') ? server : server + u':' + port, name);
+    return servers;
+}
+
+bool keepsServer(const QString &before, const QString &after)
+{
+    return std::ranges::any_of(
+        placesOnServers(before),
+        [kept = placesOnServers(after)](const QString &place) { return kept.contains(place); });
+}
+
 /// The awk function is_triggered in resources/node/lib/changes.sh applies the same rules.
 bool isTriggered(RiskTrigger trigger, const RecordedSetting &setting)
 {
@@ -70,6 +90,8 @@ bool isTriggered(RiskTrigger trigger, const RecordedSetting &setting)
         return isLowerNumber(setting.after, setting.before);
     case RiskTrigger::ToReplace:
         return setting.after == kReplacingMountValue;
+    case RiskTrigger::Moved:
+        return isOwnSettingValue(setting.before) && !keepsServer(setting.before, setting.after);
     case RiskTrigger::AnyChange:
         break;
     }
@@ -87,8 +109,9 @@ bool hasJarOfSetting(const QStringList &paths, const RecordedSetting &setting)
 
 QString RiskRule::toRecordLine() const
 {
-    static const QStringList triggers{u"any"_s, u"from-own"_s, u"own-to-own"_s, u"lower"_s,
-                                      u"to="_s + kReplacingMountValue};
+    static const QStringList triggers{
+        u"any"_s,  u"from-own"_s, u"own-to-own"_s, u"lower"_s, u"to="_s + kReplacingMountValue,
+        u"moved"_s};
     static const QStringList scopes{u"always"_s, u"has-run"_s, u"has-working-copy"_s};
     return QStringList{name, triggers[qsizetype(trigger)], scopes[qsizetype(scope)], text}.join(
         u'\t');

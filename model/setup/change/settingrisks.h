@@ -34,6 +34,9 @@ struct RiskRule {
         OwnToOwn,  ///< An own value is replaced by another one.
         Lower,     ///< The new value is a number, and the old one is greater or is no number.
         ToReplace, ///< The new value is kReplacingMountValue.
+        /// An own place of data is replaced by one with another name, or without any of its
+        /// servers.
+        Moved,
     };
     enum class Scope : quint8 {
         /// Every node. The risk also applies if the file of the setting was edited, because its

@@ -555,7 +555,29 @@ print_changed_settings() { # EARLIER LATER
         function is_number(value) { return value ~ /^-?[0-9]+$/ }
         function is_in_scope(scope) { return index(scopes, " " scope " ") > 0 }
 
+        # Returns "HOST:PORT/NAME" between tabs for each server of a place such as "hbase:zk1,zk2:2181/hbase".
+        function places_on_servers(place,    name, servers, count, port, list) {
+            if (place ~ /^hbase:[^\/]*:/)
+                place = substr(place, 7)
+            name = index(place, "/") ? substr(place, index(place, "/")) : ""
+            count = split(substr(place, 1, length(place) - length(name)), servers, ",")
+            port = servers[count]
+            sub(/.*:/, "", port)
+            for (; count > 0; count--)
+                list = list "\t" servers[count] (index(servers[count], ":") ? "" : ":" port) name
+            return list "\t"
+        }
+
+        function keeps_server(    places, count) {
+            for (count = split(places_on_servers(from), places, "\t"); count > 0; count--)
+                if (places[count] != "" && index(places_on_servers(to), "\t" places[count] "\t"))
+                    return 1
+            return 0
+        }
+
         function is_triggered(trigger) {
+            if (trigger == "moved")
+                return is_own(from) && !keeps_server()
             if (trigger == "from-own")
                 return is_own(from)
             if (trigger == "own-to-own")

@@ -29,7 +29,7 @@ function identify(url, user,    rest, count, hosts, i) {
     database = after(rest, "/") parameter(url, "database(name)?")
     if (url ~ /^jdbc:oracle/) database = toupper(after(rest, ":[0-9]+[:/]") parameter(url, "(sid|service_name)") "." user)
     if (parameter(url, "instancename") != "") database = toupper(parameter(url, "instancename")) "." database
-    if (parameter(url, "currentschema") !~ /^(public)?$/) database = database "." parameter(url, "currentschema")
+    if (url !~ /^jdbc:(mysql|mariadb):/ && parameter(url, "currentschema") !~ /^(public)?$/) database = database "." parameter(url, "currentschema")
     return substr(servers, 2, length(servers) - 2) "/" database
 }
 function url_of(source,    quorum, port, znode) {
