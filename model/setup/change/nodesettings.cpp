@@ -480,6 +480,20 @@ QList<RecordedSetting> withSlowHashes(QList<RecordedSetting> settings, const QSt
     return settings;
 }
 
+QString passwordNameOfSetting(const QString &name)
+{
+    static const QHash<QString, QString> names = [] {
+        QHash<QString, QString> bySetting{{u"deploymentSync/password"_s, kSvnPasswordName},
+                                          {u"security/administrator"_s, kAdminPasswordName},
+                                          {u"security/clusterPassword"_s, kClusterPasswordName},
+                                          {u"security/keystorePassword"_s, kKeystorePasswordName}};
+        for (const QString &key : allDatabaseKeys())
+            bySetting.insert(u"databases/%1/password"_s.arg(key), kDatabasePasswordName);
+        return bySetting;
+    }();
+    return names.value(name);
+}
+
 QString databaseKeyOfSetting(const QString &name)
 {
     return name.section(u'/', 1, 1);

@@ -28,6 +28,10 @@ QList<RecordedSetting> findNodeSettings(const ProductProfile &profile, const Clu
 /// computed only once in the life of the process. This function is thread-safe.
 QList<RecordedSetting> withSlowHashes(QList<RecordedSetting> settings, const QString &domain);
 
+/// Returns the name of the password that the setting `name` has, or an empty string if it has none.
+/// All passwords of databases have the name kDatabasePasswordName here.
+QString passwordNameOfSetting(const QString &name);
+
 /// Returns the key in the plan of the database whose place the setting `name` has, such as "users".
 QString databaseKeyOfSetting(const QString &name);
 

@@ -1,6 +1,8 @@
 #include "setup/review/deploymenthistory.h"
 
 #include "base/support/text.h"
+#include "setup/change/nodesettings.h"
+#include "setup/output/clusterchange.h"
 
 namespace das {
 
@@ -16,6 +18,21 @@ void addBundleTo(PastDeployment &deployment, const QString &node, const Installe
     deployment.hasChangedFiles |= !bundle.changedPaths.isEmpty();
     if (!deployment.plan)
         deployment.plan = readStoredPlan(bundle.plan);
+}
+
+void addChangedPasswords(PastDeployment &deployment, const NodeRecord &earlier,
+                         const NodeRecord &record)
+{
+    if (earlier.identity.domain != record.identity.domain)
+        return; // The hashes have the domain as their salt.
+    for (const RecordedSetting &setting : withEarlierValues(record.settings, earlier.settings)) {
+        const QStringList values{setting.before, setting.after};
+        if (const QString name = passwordNameOfSetting(setting.name);
+            !name.isEmpty() && setting.before != setting.after &&
+            !values.contains(kNoSettingValue) && !values.contains(kUnrecordedSettingValue) &&
+            !deployment.changedPasswordNames.contains(name))
+            deployment.changedPasswordNames.append(name);
+    }
 }
 
 } // namespace
@@ -42,6 +59,8 @@ QStringList PastDeployment::describeChanges() const
     QStringList lines;
     for (const SettingChange &setting : settings)
         lines.append(setting.text());
+    for (const QString &name : changedPasswordNames)
+        lines.append(describePasswordChange(name));
     if (lines.isEmpty())
         lines.append(hasChangedFiles ? Text::tr("Files were changed, but no setting of the plan.")
                                      : Text::tr("No configuration file was changed."));
@@ -54,9 +73,15 @@ QList<PastDeployment> deploymentHistory(const Installations &state)
 {
     QMap<QString, PastDeployment> deployments;
     for (const NodeInstallation &node : state.nodes) {
+        const NodeRecord *earlier = nullptr;
         for (const InstalledBundle &bundle : node.history.bundles) {
-            if (!bundle.belongsToOtherCluster)
-                addBundleTo(deployments[bundle.deployment], node.node, bundle);
+            if (bundle.belongsToOtherCluster)
+                continue;
+            PastDeployment &deployment = deployments[bundle.deployment];
+            addBundleTo(deployment, node.node, bundle);
+            if (earlier != nullptr)
+                addChangedPasswords(deployment, *earlier, bundle);
+            earlier = &bundle;
         }
     }
     QList<PastDeployment> history;

@@ -22,6 +22,7 @@ struct PastDeployment {
     /// The settings that it has changed. The list is empty unless it and the deployment before it
     /// have both stored their plan.
     QList<SettingChange> settings = {};
+    QStringList changedPasswordNames = {};
     bool isFirst = false;         ///< True if no deployment is known before it.
     bool hasChangedFiles = false; ///< False if it has only stored its plan.
 
