@@ -9297,18 +9297,6 @@
         <translation>%1: تحل %2 محل %3، ومحتواها غير معروف.</translation>
     </message>
     <message>
-        <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
-        <translation>يحصل خادم سبق تشغيله على قواعد بيانات أخرى، ولن يعرض محتوى القديمة. لنسخ أحداثه ومستخدميه ولوحاته، اتبع صفحة &quot;From one server to a cluster&quot; في الدليل.</translation>
-    </message>
-    <message>
-        <source>Leave the data in the old databases?</source>
-        <translation>هل تُترك البيانات في قواعد البيانات القديمة؟</translation>
-    </message>
-    <message>
-        <source>Leave the data in the old databases</source>
-        <translation>ترك البيانات في قواعد البيانات القديمة</translation>
-    </message>
-    <message>
         <source>the NameNodes</source>
         <translation>خوادم NameNode</translation>
     </message>
@@ -14415,12 +14403,52 @@
         <translation>تفقد العقد العاملة أحداثًا فور تغيّر كلمة مرورها على الخادم. تحقق من كلمة المرور. لتغييرها أثناء التوقف المؤقت، انشر من طرفية أو من النافذة، ومن دون عقدة جديدة</translation>
     </message>
     <message>
-        <source>&amp;Test and continue</source>
-        <translation>الاختبار والمتابعة(&amp;T)</translation>
-    </message>
-    <message>
         <source>No</source>
         <translation>لا</translation>
+    </message>
+    <message>
+        <source>Until you answer, the script is on this computer: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waits for the copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The data was not copied</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Are the publishers paused?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Before you confirm. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In the pause. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The publishers are paused.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A server that has run gets other databases, and shows only the events, users and dashboards that are copied there. The section &quot;Move a database&quot; of the guide has the steps.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Switch to the other databases?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Switch to the other databases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Gets the new password later</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17658,14 +17686,6 @@ If the databases are on several servers, add connections under &quot;More option
 <context>
     <name>das::PasswordChange</name>
     <message>
-        <source>Test and use</source>
-        <translation>اختبار واستخدام</translation>
-    </message>
-    <message>
-        <source>The service whose password has changed.</source>
-        <translation>الخدمة التي تغيرت كلمة مرورها.</translation>
-    </message>
-    <message>
         <source>Service</source>
         <translation>الخدمة</translation>
     </message>
@@ -17682,28 +17702,20 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>تغيير كلمة المرور</translation>
     </message>
     <message>
-        <source>Enter the %1 password too. The test needs it.</source>
-        <translation>أدخل كلمة مرور %1 أيضًا. يحتاج إليها الاختبار.</translation>
-    </message>
-    <message>
-        <source>Testing the password...</source>
-        <translation>جارٍ اختبار كلمة المرور...</translation>
-    </message>
-    <message>
-        <source>Change the password on its server first. DAS Setup signs in with it, and the next deployment writes it to the nodes.</source>
-        <translation>غيّر كلمة المرور على خادمها أولًا. يسجّل DAS Setup الدخول بها، وتكتبها عملية النشر التالية على العقد.</translation>
-    </message>
-    <message>
-        <source>The test failed, so the nodes keep their password. %1</source>
-        <translation>فشل الاختبار، لذا تحتفظ العقد بكلمة مرورها. %1</translation>
-    </message>
-    <message>
-        <source>This computer could not sign in, so the nodes keep their password.</source>
-        <translation>تعذر على هذا الحاسوب تسجيل الدخول، لذا تحتفظ العقد بكلمة مرورها.</translation>
-    </message>
-    <message>
         <source>Takes the place of the saved password. Press Ctrl+E to show it.</source>
         <translation>تحل محل كلمة المرور المحفوظة. اضغط Ctrl+E لإظهارها.</translation>
+    </message>
+    <message>
+        <source>Use password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The service that gets another password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Do not change it on its server yet, or the running nodes lose events. The steps of the change say when.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -9173,18 +9173,6 @@
         <translation>%1: %2 ersetzt %3, deren Inhalt unbekannt ist.</translation>
     </message>
     <message>
-        <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
-        <translation>Ein bereits genutzter Server erhält andere Datenbanken und zeigt den Inhalt der alten nicht mehr. Um Ereignisse, Benutzer und Dashboards zu kopieren, folgen Sie der Seite „From one server to a cluster“ der Anleitung.</translation>
-    </message>
-    <message>
-        <source>Leave the data in the old databases?</source>
-        <translation>Die Daten in den alten Datenbanken lassen?</translation>
-    </message>
-    <message>
-        <source>Leave the data in the old databases</source>
-        <translation>Die Daten in den alten Datenbanken lassen</translation>
-    </message>
-    <message>
         <source>the NameNodes</source>
         <translation>die NameNodes</translation>
     </message>
@@ -14207,12 +14195,52 @@
         <translation>Laufende Knoten verlieren Ereignisse, sobald sich ihr Passwort auf dem Server ändert. Prüfen Sie das Passwort. Um es in der Pause zu ändern, stellen Sie in einem Terminal oder im Fenster und ohne neuen Knoten bereit</translation>
     </message>
     <message>
-        <source>&amp;Test and continue</source>
-        <translation>&amp;Testen und fortfahren</translation>
-    </message>
-    <message>
         <source>No</source>
         <translation>Nein</translation>
+    </message>
+    <message>
+        <source>Until you answer, the script is on this computer: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waits for the copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The data was not copied</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Are the publishers paused?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Before you confirm. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In the pause. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The publishers are paused.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A server that has run gets other databases, and shows only the events, users and dashboards that are copied there. The section &quot;Move a database&quot; of the guide has the steps.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Switch to the other databases?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Switch to the other databases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Gets the new password later</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17230,14 +17258,6 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
 <context>
     <name>das::PasswordChange</name>
     <message>
-        <source>Test and use</source>
-        <translation>Testen und verwenden</translation>
-    </message>
-    <message>
-        <source>The service whose password has changed.</source>
-        <translation>Der Dienst, dessen Passwort sich geändert hat.</translation>
-    </message>
-    <message>
         <source>Service</source>
         <translation>Dienst</translation>
     </message>
@@ -17254,28 +17274,20 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <translation>Passwort ändern</translation>
     </message>
     <message>
-        <source>Enter the %1 password too. The test needs it.</source>
-        <translation>Geben Sie auch das %1-Passwort ein. Der Test benötigt es.</translation>
-    </message>
-    <message>
-        <source>Testing the password...</source>
-        <translation>Passwort wird getestet...</translation>
-    </message>
-    <message>
-        <source>Change the password on its server first. DAS Setup signs in with it, and the next deployment writes it to the nodes.</source>
-        <translation>Ändern Sie das Passwort zuerst auf dem zugehörigen Server. DAS Setup meldet sich damit an, und die nächste Bereitstellung schreibt es auf die Knoten.</translation>
-    </message>
-    <message>
-        <source>The test failed, so the nodes keep their password. %1</source>
-        <translation>Der Test ist fehlgeschlagen, daher behalten die Knoten ihr Passwort. %1</translation>
-    </message>
-    <message>
-        <source>This computer could not sign in, so the nodes keep their password.</source>
-        <translation>Dieser Computer konnte sich nicht anmelden, daher behalten die Knoten ihr Passwort.</translation>
-    </message>
-    <message>
         <source>Takes the place of the saved password. Press Ctrl+E to show it.</source>
         <translation>Ersetzt das gespeicherte Passwort. Drücken Sie Strg+E, um es anzuzeigen.</translation>
+    </message>
+    <message>
+        <source>Use password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The service that gets another password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Do not change it on its server yet, or the running nodes lose events. The steps of the change say when.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

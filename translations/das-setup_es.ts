@@ -9173,18 +9173,6 @@
         <translation>%1: %2 reemplaza a %3, cuyo contenido se desconoce.</translation>
     </message>
     <message>
-        <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
-        <translation>Un servidor ya usado recibe otras bases de datos y deja de mostrar el contenido de las anteriores. Para copiar sus eventos, usuarios y paneles, siga la página «From one server to a cluster» de la guía.</translation>
-    </message>
-    <message>
-        <source>Leave the data in the old databases?</source>
-        <translation>¿Dejar los datos en las bases de datos anteriores?</translation>
-    </message>
-    <message>
-        <source>Leave the data in the old databases</source>
-        <translation>Dejar los datos en las bases de datos anteriores</translation>
-    </message>
-    <message>
         <source>the NameNodes</source>
         <translation>los NameNodes</translation>
     </message>
@@ -14207,12 +14195,52 @@
         <translation>Los nodos en ejecución pierden eventos en cuanto su contraseña cambia en el servidor. Compruebe la contraseña. Para cambiarla en la pausa, despliegue en un terminal o en la ventana, y sin un nodo nuevo</translation>
     </message>
     <message>
-        <source>&amp;Test and continue</source>
-        <translation>&amp;Probar y continuar</translation>
-    </message>
-    <message>
         <source>No</source>
         <translation>No</translation>
+    </message>
+    <message>
+        <source>Until you answer, the script is on this computer: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waits for the copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The data was not copied</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Are the publishers paused?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Before you confirm. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In the pause. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The publishers are paused.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A server that has run gets other databases, and shows only the events, users and dashboards that are copied there. The section &quot;Move a database&quot; of the guide has the steps.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Switch to the other databases?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Switch to the other databases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Gets the new password later</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17230,14 +17258,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
 <context>
     <name>das::PasswordChange</name>
     <message>
-        <source>Test and use</source>
-        <translation>Probar y usar</translation>
-    </message>
-    <message>
-        <source>The service whose password has changed.</source>
-        <translation>El servicio cuya contraseña cambió.</translation>
-    </message>
-    <message>
         <source>Service</source>
         <translation>Servicio</translation>
     </message>
@@ -17254,28 +17274,20 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <translation>Cambiar contraseña</translation>
     </message>
     <message>
-        <source>Enter the %1 password too. The test needs it.</source>
-        <translation>Introduzca también la contraseña de %1. La prueba la necesita.</translation>
-    </message>
-    <message>
-        <source>Testing the password...</source>
-        <translation>Probando la contraseña...</translation>
-    </message>
-    <message>
-        <source>Change the password on its server first. DAS Setup signs in with it, and the next deployment writes it to the nodes.</source>
-        <translation>Cambie primero la contraseña en su servidor. DAS Setup inicia sesión con ella y el próximo despliegue la escribe en los nodos.</translation>
-    </message>
-    <message>
-        <source>The test failed, so the nodes keep their password. %1</source>
-        <translation>La prueba falló, por lo que los nodos conservan su contraseña. %1</translation>
-    </message>
-    <message>
-        <source>This computer could not sign in, so the nodes keep their password.</source>
-        <translation>Este equipo no pudo iniciar sesión, por lo que los nodos conservan su contraseña.</translation>
-    </message>
-    <message>
         <source>Takes the place of the saved password. Press Ctrl+E to show it.</source>
         <translation>Sustituye a la contraseña guardada. Pulse Ctrl+E para mostrarla.</translation>
+    </message>
+    <message>
+        <source>Use password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The service that gets another password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Do not change it on its server yet, or the running nodes lose events. The steps of the change say when.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -9173,18 +9173,6 @@
         <translation>%1: %2 substitui %3, cujo conteúdo é desconhecido.</translation>
     </message>
     <message>
-        <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
-        <translation>Um servidor já usado recebe outros bancos de dados e deixa de mostrar o conteúdo dos antigos. Para copiar seus eventos, usuários e painéis, siga a página “From one server to a cluster” do guia.</translation>
-    </message>
-    <message>
-        <source>Leave the data in the old databases?</source>
-        <translation>Deixar os dados nos bancos antigos?</translation>
-    </message>
-    <message>
-        <source>Leave the data in the old databases</source>
-        <translation>Deixar os dados nos bancos antigos</translation>
-    </message>
-    <message>
         <source>the NameNodes</source>
         <translation>os NameNodes</translation>
     </message>
@@ -14207,12 +14195,52 @@
         <translation>Os nós em execução perdem eventos assim que sua senha muda no servidor. Verifique a senha. Para alterá-la na pausa, implante em um terminal ou na janela, e sem um novo nó</translation>
     </message>
     <message>
-        <source>&amp;Test and continue</source>
-        <translation>&amp;Testar e continuar</translation>
-    </message>
-    <message>
         <source>No</source>
         <translation>Não</translation>
+    </message>
+    <message>
+        <source>Until you answer, the script is on this computer: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waits for the copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The data was not copied</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Are the publishers paused?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Before you confirm. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In the pause. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The publishers are paused.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A server that has run gets other databases, and shows only the events, users and dashboards that are copied there. The section &quot;Move a database&quot; of the guide has the steps.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Switch to the other databases?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Switch to the other databases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Gets the new password later</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17230,14 +17258,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
 <context>
     <name>das::PasswordChange</name>
     <message>
-        <source>Test and use</source>
-        <translation>Testar e usar</translation>
-    </message>
-    <message>
-        <source>The service whose password has changed.</source>
-        <translation>O serviço cuja senha mudou.</translation>
-    </message>
-    <message>
         <source>Service</source>
         <translation>Serviço</translation>
     </message>
@@ -17254,28 +17274,20 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Alterar senha</translation>
     </message>
     <message>
-        <source>Enter the %1 password too. The test needs it.</source>
-        <translation>Informe também a senha do %1. O teste precisa dela.</translation>
-    </message>
-    <message>
-        <source>Testing the password...</source>
-        <translation>Testando a senha...</translation>
-    </message>
-    <message>
-        <source>Change the password on its server first. DAS Setup signs in with it, and the next deployment writes it to the nodes.</source>
-        <translation>Altere primeiro a senha no respectivo servidor. O DAS Setup faz login com ela, e a próxima implantação a grava nos nós.</translation>
-    </message>
-    <message>
-        <source>The test failed, so the nodes keep their password. %1</source>
-        <translation>O teste falhou, por isso os nós mantêm a senha atual. %1</translation>
-    </message>
-    <message>
-        <source>This computer could not sign in, so the nodes keep their password.</source>
-        <translation>Este computador não conseguiu fazer login, por isso os nós mantêm a senha atual.</translation>
-    </message>
-    <message>
         <source>Takes the place of the saved password. Press Ctrl+E to show it.</source>
         <translation>Substitui a senha salva. Pressione Ctrl+E para mostrá-la.</translation>
+    </message>
+    <message>
+        <source>Use password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The service that gets another password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Do not change it on its server yet, or the running nodes lose events. The steps of the change say when.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

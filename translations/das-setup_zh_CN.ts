@@ -9142,18 +9142,6 @@
         <translation>%1：%2 将取代内容未知的 %3。</translation>
     </message>
     <message>
-        <source>A server that has run gets other databases, and no longer shows what the old ones contain. To copy its events, users and dashboards, follow the page &quot;From one server to a cluster&quot; of the guide.</source>
-        <translation>已运行过的服务器将改用其他数据库，不再显示旧数据库的内容。要复制其事件、用户和仪表板，请参阅指南中的“From one server to a cluster”页面。</translation>
-    </message>
-    <message>
-        <source>Leave the data in the old databases?</source>
-        <translation>将数据留在旧数据库中？</translation>
-    </message>
-    <message>
-        <source>Leave the data in the old databases</source>
-        <translation>将数据留在旧数据库中</translation>
-    </message>
-    <message>
         <source>the NameNodes</source>
         <translation>NameNode 列表</translation>
     </message>
@@ -14155,12 +14143,52 @@
         <translation>一旦服务器上的密码更改，运行中的节点就会丢失事件。请检查密码。若要在暂停期间更改，请在终端或窗口中部署，且不要添加新节点</translation>
     </message>
     <message>
-        <source>&amp;Test and continue</source>
-        <translation>测试并继续(&amp;T)</translation>
-    </message>
-    <message>
         <source>No</source>
         <translation>否</translation>
+    </message>
+    <message>
+        <source>Until you answer, the script is on this computer: %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>waits for the copy</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The data was not copied</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Are the publishers paused?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Before you confirm. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>In the pause. %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The publishers are paused.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>A server that has run gets other databases, and shows only the events, users and dashboards that are copied there. The section &quot;Move a database&quot; of the guide has the steps.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Switch to the other databases?</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Switch to the other databases</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Gets the new password later</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -17123,14 +17151,6 @@ If the databases are on several servers, add connections under &quot;More option
 <context>
     <name>das::PasswordChange</name>
     <message>
-        <source>Test and use</source>
-        <translation>测试并使用</translation>
-    </message>
-    <message>
-        <source>The service whose password has changed.</source>
-        <translation>密码已更改的服务。</translation>
-    </message>
-    <message>
         <source>Service</source>
         <translation>服务</translation>
     </message>
@@ -17147,28 +17167,20 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>更改密码</translation>
     </message>
     <message>
-        <source>Enter the %1 password too. The test needs it.</source>
-        <translation>测试还需要 %1 密码，请一并输入。</translation>
-    </message>
-    <message>
-        <source>Testing the password...</source>
-        <translation>正在测试密码...</translation>
-    </message>
-    <message>
-        <source>Change the password on its server first. DAS Setup signs in with it, and the next deployment writes it to the nodes.</source>
-        <translation>请先在相应的服务器上更改密码。DAS Setup 会用它登录，并在下次部署时将其写入节点。</translation>
-    </message>
-    <message>
-        <source>The test failed, so the nodes keep their password. %1</source>
-        <translation>测试失败，因此节点保留现有密码。%1</translation>
-    </message>
-    <message>
-        <source>This computer could not sign in, so the nodes keep their password.</source>
-        <translation>本机未能登录，因此节点保留现有密码。</translation>
-    </message>
-    <message>
         <source>Takes the place of the saved password. Press Ctrl+E to show it.</source>
         <translation>取代已保存的密码。按 Ctrl+E 可显示。</translation>
+    </message>
+    <message>
+        <source>Use password</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The service that gets another password.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Do not change it on its server yet, or the running nodes lose events. The steps of the change say when.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

@@ -89,6 +89,7 @@ das_add_model_library(rollout
     batches.cpp
     changephases.cpp
     checkphases.cpp
+    copypause.cpp
     deployonhosts.cpp
     eventports.cpp
     formernodes.cpp

@@ -1,12 +1,15 @@
 """Changes a pair by the full stop, while numbered events arrive and an execution plan raises an alert for each of them."""
 import os
 import pty
+import re
+import subprocess
 from pathlib import Path
 
 from checks import expect, expect_each_once, expect_eventually, wait_for
 from events import EventPair
 from hosts import read_log
 from pair import PAIR
+from services import Database
 from spark import LEADER_MESSAGE, run_queries
 
 HEAP_SIZE = '700m'
@@ -20,7 +23,8 @@ DECLARE_TOTALS = 'CREATE TEMPORARY TABLE totals USING CarbonAnalytics OPTIONS (t
 class FullStop(EventPair):
     """Each event has a batch of its own, so that the execution plan in alerts/ sees its value for the first time."""
 
-    STEPS = ('deploy_to_empty_hosts', 'change_heap_size', 'cure_exchanged_roles', 'change_password_and_undo')
+    STEPS = ('deploy_to_empty_hosts', 'change_heap_size', 'cure_exchanged_roles', 'change_password_and_undo',
+             'change_port_offset_and_undo', 'move_databases')
 
     # The following methods are the steps of the test scenario.
 
@@ -67,7 +71,58 @@ class FullStop(EventPair):
         self.password = old_password
         self.expect_working_pair()
 
+    def change_port_offset_and_undo(self) -> None:
+        """The publisher pauses, as the review asks, and resumes with the other ports."""
+        for command, offset in (('deploy', 2), ('undo', 0)):
+            for node in self.plan['nodes']:
+                node['portOffset'] = offset
+            with self.failover_events('thrift', f'before{command}', PAIR) as batches:
+                self.wait_for_further_alerts(batches)
+            old_port = 7611 + self.port_offset
+            process = self.start_das_setup(*self.deploy_arguments(command))
+            wait_for('the old event port closes', lambda port=old_port: str(port) in self.hosts['node1'].run('nft list ruleset'))
+            output = process.stdout.read()
+            expect(f'{command} asks the publishers to pause', process.wait() == 0 and 'Owners of the publishers' in output, output)
+            self.port_offset = offset
+            with self.failover_events('thrift', f'after{command}', PAIR) as later_batches:
+                self.wait_for_further_alerts(later_batches)
+            self.expect_stored_and_found(batches + later_batches, PAIR)
+
+    def move_databases(self) -> None:
+        (self.folder / 'second').mkdir()
+        first, second = self.database, Database(self.folder / 'second', self.store.mysql, '--port=3307')
+        second.execute(f"CREATE USER das IDENTIFIED BY '{self.password}'; GRANT ALL ON *.* TO das")
+        with self.failover_events('thrift', 'beforemove', PAIR) as batches:
+            self.wait_for_further_alerts(batches)
+        self.plan['connections']['main']['port'] = 3307
+        keyboard, terminal = pty.openpty()
+        process = self.start_das_setup(*self.deploy_arguments('deploy'), stdin=terminal)
+        expect('the run asks about the old data', 'Switch to the other databases?' in (question := self.read_question(process)), question)
+        os.write(keyboard, b'y\n')
+        script = re.search(r'/\S+/copy-databases\.sh', question := self.read_question(process))
+        expect('the run names the script when all servers have stopped', script and not self.servers(), question)
+        subprocess.run(['sh', script[0]], input=f'{self.password}\n' * 2, text=True, check=True,
+                       env={'PATH': f'{self.store.mysql}/bin:{os.environ["PATH"]}'})
+        first.stop()
+        self.database = second
+        os.write(keyboard, b'y\n')
+        output = process.stdout.read()
+        expect('the deployment succeeds', process.wait() == 0, output)
+        os.close(keyboard)
+        os.close(terminal)
+        with self.failover_events('thrift', 'aftermove', PAIR) as later_batches:
+            self.wait_for_further_alerts(later_batches)
+        self.expect_stored_and_found(batches + later_batches, PAIR)
+
     # The following methods are helpers that the scenario's steps call.
+
+    @staticmethod
+    def read_question(process: subprocess.Popen[str]) -> str:
+        """Returns the output of the process up to its next question."""
+        output = ''
+        while not output.endswith('[y/N]') and (character := process.stdout.read(1)):
+            output += character
+        return output
 
     def run_with_password_in_pause(self, command: str, *passwords: str) -> None:
         """Runs the command on a terminal. At each of its questions, the database gets the next of the passwords."""
@@ -76,9 +131,7 @@ class FullStop(EventPair):
             self.wait_for_further_alerts(batches)
             process = self.start_das_setup(*self.deploy_arguments(command), stdin=terminal)
             for password in passwords:
-                output = ''
-                while not output.endswith('[y/N]') and (character := process.stdout.read(1)):
-                    output += character
+                output = self.read_question(process)
                 expect('the run asks when all servers have stopped', 'Is it done?' in output and not self.servers(), output)
                 self.database.execute(f"ALTER USER das IDENTIFIED BY '{password}'")
                 os.write(keyboard, b'y\n')

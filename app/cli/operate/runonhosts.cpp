@@ -1,6 +1,7 @@
 #include "cli/operate/runonhosts.h"
 
 #include "base/support/text.h"
+#include "cli/frame/acceptrisks.h"
 #include "cli/operate/signin.h"
 #include "cli/operate/statusreport.h"
 #include "cli/setup/secretsource.h"
@@ -71,6 +72,7 @@ bool applyCommandLine(DeploymentInput &input, RolloutOptions &options, CommandCo
     options.givesUpFormerNodes = context.hasFlag(u"--give-up"_s);
     options.isRolling = context.hasFlag(u"--rolling"_s);
     options.createsDatabases = !context.hasFlag(u"--no-databases"_s);
+    options.waitsForCopies = !acceptedRisks(context).contains(Risk::DataLeftBehind);
     options.signIn = terminalSignInCallbacks(context);
     return true;
 }

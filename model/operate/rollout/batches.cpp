@@ -2,6 +2,7 @@
 
 #include "base/support/text.h"
 #include "operate/logs/nodelog.h"
+#include "operate/rollout/copypause.h"
 #include "operate/rollout/fullstop.h"
 #include "operate/rollout/passwordpause.h"
 #include "operate/rollout/serversteps.h"
@@ -350,6 +351,13 @@ bool keepsEventPortsClosed(const Rollout &run, const StepBatch &batch, const Ste
     return run.isPaused && (isPartOfFullStop(next) || std::holds_alternative<RestoreFiles>(action));
 }
 
+void awaitTasksOfPause(Rollout &run)
+{
+    awaitCopies(run);
+    if (run.result.status == DeploymentResult::Status::Done)
+        awaitPasswords(run);
+}
+
 } // namespace
 
 NodeFailure notInClusterFailure(const QString &member)
@@ -459,7 +467,7 @@ Result<> changeNodes(Rollout &run)
     const QList<StepBatch> &batches = run.schedule.batches;
     for (qsizetype i = 0; i < batches.size() && mayBeginNextBatch(run); ++i) {
         if (run.isPaused && std::holds_alternative<StartServer>(batches[i].first().action))
-            awaitPasswords(run);
+            awaitTasksOfPause(run);
         if (run.result.status != DeploymentResult::Status::Done)
             break;
         runBatch(run, batches[i]);

@@ -37,6 +37,8 @@ struct RolloutOptions {
     bool isRolling = false;
     /// True to create missing databases and tables, which also tests the database passwords.
     bool createsDatabases = true;
+    /// False if the user has said that moved data needs no copy in the pause.
+    bool waitsForCopies = true;
     /// True to drop the records of the nodes that have left the plan and cannot be reached.
     /// Otherwise, each deployment tries to remove them.
     bool givesUpFormerNodes = false;

@@ -1,5 +1,6 @@
 #include "operate/rollout/eventports.h"
 
+#include "base/plan/storedplan.h"
 #include "base/profile/startline.h"
 #include "base/support/text.h"
 #include "operate/rollout/serversteps.h"
@@ -45,14 +46,34 @@ QList<NodeOutput> sendToEach(Rollout &run, const QStringList &nodes, const QStri
     return steps.isEmpty() ? QList<NodeOutput>() : sendSteps(run, steps);
 }
 
+/// Returns the event ports that the server of `node` has now, and those that an undo gives it.
+QStringList deployedEventPorts(const Rollout &run, const NodePlan &node)
+{
+    const NodeInstallation &state = *run.installed.find(node.id);
+    const QList<InstalledBundle> &bundles = state.history.bundles;
+    QStringList names{state.history.lastBackupName(), run.schedule.restoreTargetOf(node.id)};
+    if (state.openRestart != RestartNeed::None) // The server still runs with the previous bundle.
+        names.append(bundles.value(bundles.size() - 2).name);
+    QStringList ports;
+    for (const InstalledBundle &bundle : bundles) {
+        const std::optional<ClusterPlan> plan =
+            names.contains(bundle.name) ? readStoredPlan(bundle.plan) : std::nullopt;
+        if (const NodePlan *deployed = plan ? findSameNode(*plan, node) : nullptr)
+            ports += eventPortsOf(PortAllocator(*plan, run.input.profile), *deployed);
+    }
+    return ports;
+}
+
 } // namespace
 
 void EventPorts::checkFirewalls()
 {
     QList<NodeCommandLine> checks;
     for (const NodePlan &node : receiversInPreferredOrder(m_run.input.plan)) {
-        if (m_run.nodeIds().contains(node.id))
-            checks.append({node.id, {u"close"_s, u"--check"_s}});
+        if (!m_run.nodeIds().contains(node.id))
+            continue;
+        m_run.hosts.setOtherEventPorts(node.id, deployedEventPorts(m_run, node));
+        checks.append({node.id, {u"close"_s, u"--check"_s}});
     }
     const QList<NodeOutput> outputs = m_run.hosts.run(checks);
     for (qsizetype i = 0; i < checks.size(); ++i) {

@@ -4,6 +4,7 @@
 #include "operate/rollout/eventports.h"
 #include "operate/rollout/schedule.h"
 #include "operate/status/hostclient.h"
+#include "setup/output/pause.h"
 #include "setup/run/deploymentrun.h"
 #include "setup/services/probe.h"
 
@@ -37,6 +38,7 @@ struct Rollout final : DeploymentRun {
     bool hasOpenIndexGap = false;
     bool isPaused = false; ///< True from the first stop of a full stop until its last start.
     AwaitedPasswords awaitedPasswords;
+    std::optional<Pause> awaitedCopies; ///< Set if the run will wait for its tasks.
     EventPorts eventPorts{*this};
     QList<Risk> hostRisks; ///< The risks that the host check has found.
     // The following members become those of the RolloutResult.

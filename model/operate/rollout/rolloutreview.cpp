@@ -1,5 +1,6 @@
 #include "operate/rollout/rolloutphases.h"
 
+#include "operate/rollout/copypause.h"
 #include "operate/rollout/passwordpause.h"
 #include "operate/status/indexgap.h"
 
@@ -145,9 +146,11 @@ Result<> reviewRollout(Rollout &run)
     review.hasUnreachableFormerNodes = !schedule.unreachableFormerNodes.isEmpty();
     review.stopsServers = schedule.stopsServers;
     review.stopsAllServers = schedule.stopsAllServers;
+    planPauseForMoves(run, review);
     if (!findPasswordsForPause(run, review).isEmpty())
-        review.notes.append(Text::tr("Do not change the password on its server yet. The run waits "
-                                     "for that when all servers have stopped."));
+        review.tasksInPause.append(
+            Text::tr("Do not change the password on its server yet. The run waits "
+                     "for that when all servers have stopped."));
     review.eventLossWarning = eventLossWarning(run);
     // A mere start behind closed ports has no loss to warn of.
     if (!review.eventLossWarning.isEmpty() && !schedule.stopsAllServers &&

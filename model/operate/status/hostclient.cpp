@@ -203,7 +203,8 @@ ScriptCall HostClient::scriptOf(const QString &name) const
     const QString startCommand = startCommandLine(*m_input.profile, node(name),
                                                   m_areRolesSetInStartScriptByNode.value(name));
     return {.node = name,
-            .script = hostScript(m_needs, node(name), startCommand),
+            .script =
+                hostScript(m_needs, node(name), startCommand, m_otherEventPortsByNode.value(name)),
             .arguments = arguments};
 }
 

@@ -40,6 +40,11 @@ public:
 
     /// Registers a node that is no longer in the plan, under the name KnownNode::displayName().
     void addFormerNode(const KnownNode &node);
+    /// Makes later commands close `ports` of the node `name` together with those of the plan.
+    void setOtherEventPorts(const QString &name, const QStringList &ports)
+    {
+        m_otherEventPortsByNode.insert(name, ports);
+    }
 
     /// Returns the current state of each of `nodes` for monitoring. Unlike inspect(), it does not
     /// wait for a restart in progress to finish, and it leaves the members, the other
@@ -77,6 +82,7 @@ private:
     std::optional<SshTransport> m_ssh; ///< Unset if the nodes are on this computer.
     const NodeNeeds m_needs;
     QHash<QString, bool> m_areRolesSetInStartScriptByNode;
+    QHash<QString, QStringList> m_otherEventPortsByNode;
     std::map<QString, LastingShell> m_shellByHost;
     QHash<QString, RemoteLog> m_serverLogByNode;
     ServiceObserver m_serviceObserver;

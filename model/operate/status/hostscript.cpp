@@ -94,17 +94,18 @@ QString hostSettings(const NodeNeeds &needs, const NodePlan &node)
            shellFlagAssignment("mounts_registry"_L1, plan.databases.registry.isPlanned()) +
            shellFlagAssignment("runs_spark"_L1, runsSparkWorker(plan, node)) +
            shellFlagAssignment("plan_closes_event_ports"_L1, plan.cluster.closesEventPorts) +
-           eventPortVariables(needs, node) +
            shellAssignment("port_guard_settings"_L1, portGuardSettings(needs, node)) +
            symlinkListShellFunction(needs, node) + portListShellFunctions(needs, node);
 }
 
 } // namespace
 
-QByteArray hostScript(const NodeNeeds &needs, const NodePlan &node, const QString &startCommand)
+QByteArray hostScript(const NodeNeeds &needs, const NodePlan &node, const QString &startCommand,
+                      const QStringList &otherEventPorts)
 {
     static const QByteArray code = hostCode();
     return (folderSettings(needs.profile(), needs.plan(), node) + hostSettings(needs, node) +
+            eventPortVariables(needs, node, otherEventPorts) +
             shellAssignment("start_command"_L1, startCommand))
                .toUtf8() +
            code;

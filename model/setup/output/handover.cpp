@@ -190,15 +190,8 @@ HandoverStep stepInPause(const QString &title, const QString &task)
 
 HandoverStep stepThatPausesPublishers(const Pause &pause)
 {
-    return {
-        .section = u"clients"_s,
-        .title = Text::tr("Owners of the publishers"),
-        .task =
-            Text::tr("Stop sending, and let the publishers empty their queues.") + u' ' +
-            (pause.movesReceivers
-                 ? Text::tr(
-                       "The receivers get other addresses, so queued events would never arrive.")
-                 : Text::tr("The copy can take longer than those queues last."))};
+    const PauseTask task = pause.taskOfPublishers();
+    return {.section = u"clients"_s, .title = task.title, .task = task.task};
 }
 
 QString taskOfInstallation(const ClusterChange &change)

@@ -279,9 +279,9 @@ QByteArray updateInstructions(const NodeNeeds &needs, const NodePlan &node,
     values.insert(pauseValues(pause));
     if (change && !change->isFirstInstallation() && !change->isUnknown)
         values.insert(changeValues(*change));
-    if (const NodePlan *before =
-            change && change->earlierPlan ? findSameNode(*change->earlierPlan, node) : nullptr)
-        values.insert(u"service"_s, serviceName(*before)); // A renamed node keeps its service.
+    NodePlan firstInstalled = node;
+    firstInstalled.id = pause.firstNames.value(node.id, node.id);
+    values.insert(u"service"_s, serviceName(firstInstalled));
     return renderDocument(kUpdateFileName, values);
 }
 

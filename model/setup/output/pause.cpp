@@ -93,6 +93,24 @@ QHash<QString, QStringList> eventPortsOfEarlierSets(const ProductProfile &profil
     return ports;
 }
 
+QHash<QString, QString> firstNamesOfNodes(const QList<ClusterChange> &changes)
+{
+    QHash<QString, QString> names;
+    for (const NodePlan &node : changes.last().plan.nodes) {
+        const NodePlan *first = &node;
+        for (const ClusterChange &change : changes | std::views::reverse) {
+            if (!change.earlierPlan)
+                continue;
+            const NodePlan *earlier = findSameNode(*change.earlierPlan, *first);
+            if (earlier == nullptr)
+                break;
+            first = earlier;
+        }
+        names.insert(node.id, first->id);
+    }
+    return names;
+}
+
 void addPassword(Pause &pause, QLatin1StringView name, ServiceId service,
                  const Readiness &readiness)
 {
@@ -132,6 +150,18 @@ QString administratorOfPassword(const QString &name)
 QString PauseTask::text() const
 {
     return Text::tr("%1: %2").arg(title, task);
+}
+
+PauseTask Pause::taskOfPublishers() const
+{
+    return {
+        .title = Text::tr("Owners of the publishers"),
+        .task =
+            Text::tr("Stop sending, and let the publishers empty their queues.") + u' ' +
+            (movesReceivers
+                 ? Text::tr(
+                       "The receivers get other addresses, so queued events would never arrive.")
+                 : Text::tr("The copy can take longer than those queues last."))};
 }
 
 QList<PauseTask> Pause::tasks() const
@@ -190,7 +220,8 @@ Pause pauseOfChange(const ProductProfile &profile, const QList<ClusterChange> &c
     const DatabaseChanges databases = compareDatabases(before, change.plan);
     Pause pause{.databaseMoves = databases.moves,
                 .movesReceivers = hasMovedReceiver(profile, before, change.plan),
-                .earlierEventPorts = eventPortsOfEarlierSets(profile, changes)};
+                .earlierEventPorts = eventPortsOfEarlierSets(profile, changes),
+                .firstNames = firstNamesOfNodes(changes)};
     addStores(pause, profile, before, change.plan);
     if (change.changedPasswordNames.contains(kDatabasePasswordName) && databases.keepsAccount)
         addPassword(pause, kDatabasePasswordName, ServiceId::Databases, readiness);

@@ -34,12 +34,16 @@ struct Pause {
     bool movesReceivers = false;
     /// The event ports of earlier sets, newest first, by node ID. A server may still have them.
     QHash<QString, QStringList> earlierEventPorts = {};
+    /// The name that each node had at first, by node ID. Its service still has that name.
+    QHash<QString, QString> firstNames = {};
 
     bool copiesData() const
     {
         return !databaseMoves.isEmpty() || convertsRecords || movesHBase || movesHdfs;
     }
     bool pausesPublishers() const { return movesReceivers || copiesData(); }
+    /// Returns what must be done before the event ports close, if pausesPublishers() is true.
+    PauseTask taskOfPublishers() const;
     /// Returns what must be done after the last node has stopped, and before the first one starts.
     QList<PauseTask> tasks() const;
     /// Returns what an undo needs besides the restart.

@@ -4,7 +4,8 @@
 
 namespace das {
 
-QString eventPortVariables(const NodeNeeds &needs, const NodePlan &node)
+QString eventPortVariables(const NodeNeeds &needs, const NodePlan &node,
+                           const QStringList &otherPorts)
 {
     const ClusterPlan &plan = needs.plan();
     QString otherReceiver;
@@ -14,7 +15,9 @@ QString eventPortVariables(const NodeNeeds &needs, const NodePlan &node)
                 otherReceiver = other.ip + u':' + needs.eventPorts(other).value(0);
         }
     }
-    return shellAssignment("event_ports"_L1, needs.eventPorts(node).join(u',')) +
+    QStringList ports = needs.eventPorts(node) + otherPorts;
+    ports.removeDuplicates();
+    return shellAssignment("event_ports"_L1, ports.join(u',')) +
            shellAssignment("other_receiver"_L1, otherReceiver);
 }
 

@@ -15,7 +15,9 @@ inline const QStringList kPortGuardFiles =
     "guard/events.sh guard/portguard.sh"_s.split(u' ');
 
 /// Returns the settings that guard/events.sh needs.
-QString eventPortVariables(const NodeNeeds &needs, const NodePlan &node);
+/// `otherPorts` are those that the server has before or after a change, and are closed too.
+QString eventPortVariables(const NodeNeeds &needs, const NodePlan &node,
+                           const QStringList &otherPorts = {});
 
 /// Returns the beginning of the script, which has the settings of `node`.
 QString portGuardSettings(const NodeNeeds &needs, const NodePlan &node);

@@ -79,6 +79,10 @@ struct Review {
     QList<NodeProgress> nodes = {};  ///< The planned action of each node, in the order of the run.
     QMap<QString, NodeReview> filesByNode = {};
     QStringList notes = {}; ///< Translated sentences about what stays as it is.
+    /// Translated tasks of other people, which must be done before the user confirms the run.
+    QStringList tasksBeforeRun = {};
+    /// Translated tasks for which the run waits when all servers have stopped.
+    QStringList tasksInPause = {};
     /// Translated sentences about the repairs that follow the planned actions of the nodes.
     QStringList laterSteps = {};
     /// The number of nodes that stop because they are no longer in the plan.
@@ -117,6 +121,8 @@ struct Review {
     QStringList describeOverwrittenEdits() const;
     /// Returns a translated line for each start command and each password that changes.
     QStringList describeChangesBesidesSettings() const;
+    /// Returns a translated line for each of `tasksBeforeRun` and `tasksInPause`, with its time.
+    QStringList describeTasks() const;
     /// Returns a translated paragraph for each thing that may be lost. A front end must show all of
     /// them before the user confirms.
     QStringList losses() const;

@@ -217,6 +217,8 @@ QString questionOfRun(const Review &review, const QList<Risk> &accepted)
         !std::ranges::all_of(review.filesByNode, &QStringList::isEmpty,
                              &NodeReview::overwrittenPaths))
         questions.append(riskTexts(Risk::EditedFile).question);
+    if (!review.tasksBeforeRun.isEmpty() && review.kind != DeploymentKind::Undo)
+        questions.append(Text::tr("Are the publishers paused?"));
     if (!questions.isEmpty() && review.stopsServers)
         questions.append(questionOfDeployment(review));
     if (!questions.isEmpty())
@@ -331,6 +333,16 @@ QStringList Review::describeChangesBesidesSettings() const
     return lines;
 }
 
+QStringList Review::describeTasks() const
+{
+    QStringList lines;
+    for (const QString &task : tasksBeforeRun)
+        lines.append(Text::tr("Before you confirm. %1").arg(task));
+    for (const QString &task : tasksInPause)
+        lines.append(Text::tr("In the pause. %1").arg(task));
+    return lines;
+}
+
 QStringList Review::losses() const
 {
     QStringList paragraphs{describePurging(*this), describeKeyChange(*this),
@@ -358,7 +370,7 @@ QStringList Review::summary() const
     for (const SettingChange &setting : settings)
         lines.append(setting.text());
     lines += describeChangesBesidesSettings() + remarks() + describePasswordsAtHand(passwords) +
-             describeActions(*this) + laterSteps;
+             describeActions(*this) + describeTasks() + laterSteps;
     for (const QString &loss : losses())
         lines.append(Text::tr("What may be lost: %1").arg(loss));
     return lines;
@@ -385,6 +397,8 @@ QString Review::consent() const
         sentences.append(Text::tr("Change the files of running servers, which then use old and new "
                                   "values at once: %1.")
                              .arg(unmanagedServers.join(u", "_s)));
+    if (!tasksBeforeRun.isEmpty())
+        sentences.append(Text::tr("The publishers are paused."));
     if (restsOnOneNode)
         sentences.append(Text::tr("Copy what only one node confirms."));
     return sentences.join(u' ');
@@ -412,6 +426,7 @@ bool Review::isCoveredBy(const Review &shown) const
     Review confirmed = shown;
     confirmed.notes.removeIf([this](const QString &note) { return !notes.contains(note); });
     confirmed.passwords = passwords;
+    confirmed.tasksInPause = tasksInPause; // Only a run that can ask the user has them.
     confirmed.laterSteps = laterSteps; // Only a password that was entered since can change them.
     return visibleText(*this) == visibleText(confirmed);
 }

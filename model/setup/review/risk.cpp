@@ -3,7 +3,8 @@
 #include "base/support/text.h"
 #include "setup/change/settingrisks.h"
 
-#include <utility>
+#include <algorithm>
+#include <span>
 
 namespace das {
 
@@ -45,11 +46,11 @@ RiskTexts riskTexts(Risk risk)
             Text::tr("Replace the key of the nodes?"), Text::tr("Replace the key of the nodes")};
     case Risk::DataLeftBehind:
         return {kDataLeftBehindRisk,
-                Text::tr("A server that has run gets other databases, and no longer shows what the "
-                         "old ones contain. To copy its events, users and dashboards, follow the "
-                         "page \"From one server to a cluster\" of the guide."),
-                Text::tr("Leave the data in the old databases?"),
-                Text::tr("Leave the data in the old databases")};
+                Text::tr("A server that has run gets other databases, and shows only the events, "
+                         "users and dashboards that are copied there. The section \"Move a "
+                         "database\" of the guide has the steps."),
+                Text::tr("Switch to the other databases?"),
+                Text::tr("Switch to the other databases")};
     case Risk::OlderDriver:
         return {
             u"older-driver"_s,
@@ -124,9 +125,12 @@ std::optional<Risk> riskNamed(const QString &name)
 {
     if (name == "removal"_L1) // The ID of node.sh's refusal.
         return Risk::RemoveCluster;
-    for (int i = 0; i <= std::to_underlying(Risk::EditedFile); ++i) {
-        if (riskTexts(Risk(i)).name == name)
-            return Risk(i);
+    for (const std::span<const Risk> risks :
+         {std::span<const Risk>(kDeploymentRisks), std::span<const Risk>(kUndoRisks)}) {
+        const auto risk =
+            std::ranges::find(risks, name, [](Risk each) { return riskTexts(each).name; });
+        if (risk != risks.end())
+            return *risk;
     }
     return std::nullopt;
 }

@@ -3,6 +3,8 @@
 #include "base/support/fileio.h"
 #include "operate/rollout/deployonhosts.h"
 #include "operate/status/hostclient.h"
+#include "setup/output/clusterchange.h"
+#include "setup/output/databasemoves.h"
 #include "support/mariadbserver.h"
 #include "support/networksandbox.h"
 #include "support/resultmacros.h"
@@ -41,6 +43,7 @@ class TestPasswordPause : public QObject {
     QList<Answer> m_answers;
     QStringList m_tasks; ///< The instructions that came with the questions of the last run.
     int m_serversRunningInPause = 0;
+    bool m_createsDatabases = true;
 
     bool setPasswordOnServer(const QString &password)
     {
@@ -83,19 +86,23 @@ class TestPasswordPause : public QObject {
             deployOnHosts(input, {.kind = kind},
                           {.access = sshAccessFromPlan(m_cluster.plan),
                            .skipsHostChecks = true,
-                           .createsDatabases = !answers.isEmpty()},
+                           .createsDatabases = m_createsDatabases && !answers.isEmpty()},
                           callbacks);
         if (result && kind == DeploymentKind::History)
             return result->history.last().describeChanges().join(u'\n');
         return result ? result->firstFailureText() : result.error().text();
     }
 
+    QByteArray datasources() const
+    {
+        return readFile(m_cluster.plan.nodes.first().home +
+                        u"/repository/conf/datasources/master-datasources.xml"_s)
+            .value_or(QByteArray());
+    }
+
     void verifyNodeRunsWith(const QString &password) const
     {
-        QVERIFY(readFile(m_cluster.plan.nodes.first().home +
-                         u"/repository/conf/datasources/master-datasources.xml"_s)
-                    .value()
-                    .contains(password.toUtf8()));
+        QVERIFY(datasources().contains(password.toUtf8()));
         QCOMPARE(m_cluster.java.runningServerCount(), 1);
         QCOMPARE(m_serversRunningInPause, 0);
         QVERIFY(m_answers.isEmpty());
@@ -127,7 +134,8 @@ class TestPasswordPause : public QObject {
                  QString());
         QVERIFY(m_tasks.value(0).contains("the new password"_L1));
         verifyNodeRunsWith(kNewPassword);
-        QVERIFY(run(DeploymentKind::History, kNewPassword, {}).contains("Reason: CHG-7"_L1));
+        QCOMPARE(run(DeploymentKind::History, kNewPassword, {}),
+                 u"Reason: CHG-7\n"_s + describePasswordChange(kDatabasePasswordName));
     }
 
     void undo_waits_for_the_previous_password()
@@ -135,6 +143,21 @@ class TestPasswordPause : public QObject {
         QCOMPARE(run(DeploymentKind::Undo, kNewPassword, {{.passwordOnServer = kOldPassword}}),
                  QString());
         QVERIFY(m_tasks.value(0).contains("the previous password"_L1));
+        verifyNodeRunsWith(kOldPassword);
+    }
+
+    void run_waits_for_the_copy_of_a_moved_database()
+    {
+        m_cluster.plan.databases.users.name = u"moved_users"_s;
+        const auto hasMoved = [this] { return datasources().contains("moved_users"); };
+        QVERIFY(
+            run(DeploymentKind::Deploy, kOldPassword, {{.passwordOnServer = {}, .goesOn = false}})
+                .contains("was not copied"_L1));
+        QVERIFY(m_tasks.value(0).contains(u'/' + kCopyScriptFileName));
+        QVERIFY(!hasMoved());
+        verifyNodeRunsWith(kOldPassword);
+        QCOMPARE(run(DeploymentKind::Deploy, kOldPassword, {{.passwordOnServer = {}}}), QString());
+        QVERIFY(hasMoved());
         verifyNodeRunsWith(kOldPassword);
     }
 
@@ -177,6 +200,8 @@ private slots:
         DAS_RUN_STEP(way_back_waits_for_the_previous_password());
         DAS_RUN_STEP(password_changes_in_the_pause());
         DAS_RUN_STEP(undo_waits_for_the_previous_password());
+        m_createsDatabases = false;
+        DAS_RUN_STEP(run_waits_for_the_copy_of_a_moved_database());
         DAS_RUN_STEP(run_waits_if_the_server_cannot_be_tested());
     }
 };

@@ -112,8 +112,12 @@ void ConsequencesView::showReview(const Review &review, const ClusterPlan &plan,
         nextSteps.rows.isEmpty() ? restartRequirementText(review) : QString();
     m_restartLabel->setText(chips.isEmpty() ? QString(nextSteps.text + u' ' + restartText).trimmed()
                                             : restartOrderText(review));
-    m_steps->setRows(nextSteps.rows);
-    m_steps->setVisible(!nextSteps.rows.isEmpty());
+    QList<CheckRow> steps = nextSteps.rows;
+    for (const QString &task : review.describeTasks())
+        steps.append(
+            {.id = u"runTask%1"_s.arg(steps.size()), .state = State::Warning, .title = task});
+    m_steps->setRows(steps);
+    m_steps->setVisible(!steps.isEmpty());
     m_restartLabel->setVisible(!m_restartLabel->text().isEmpty());
     QList<CheckRow> rows = rowsOfActions(review, plan);
     for (const QString &remark : review.remarks() + review.laterSteps)

@@ -109,8 +109,8 @@ RunCallbacks withDialogs(RunCallbacks callbacks, ClusterTask &task, const Cluste
     };
     callbacks.askInPause = [&task](const QString &detail, const QString &question) {
         return task.ask<bool>([&task, detail, question](const auto &answer) {
-            task.owner().dialogs().confirm(question, detail, Text::tr("&Test and continue"),
-                                           Text::tr("No"), answer);
+            task.owner().dialogs().confirm(question, detail, Text::tr("&Continue"), Text::tr("No"),
+                                           answer);
         });
     };
     if (!callbacks.stopRequest)

@@ -56,7 +56,12 @@ QList<CheckRow> costsOfRun(const Review &review)
             !review.filesByNode[node.node].isNew)
             nodes.append(node.node);
     }
-    return {rowForRestart(review.stopsAllServers, nodes)};
+    QList<CheckRow> rows{rowForRestart(review.stopsAllServers, nodes)};
+    if (!review.tasksBeforeRun.isEmpty())
+        rows.append({.id = u"publisherCost"_s,
+                     .state = State::Warning,
+                     .title = CostView::tr("The publishers must pause")});
+    return rows;
 }
 
 } // namespace
