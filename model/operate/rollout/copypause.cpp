@@ -33,13 +33,6 @@ Pause movesOfReview(const Rollout &run, const Review &review)
     return pauseOfChange(*run.input.profile, {change}, {});
 }
 
-QStringList describeTasks(const QList<PauseTask> &tasks)
-{
-    QStringList lines;
-    std::ranges::transform(tasks, std::back_inserter(lines), &PauseTask::text);
-    return lines;
-}
-
 } // namespace
 
 void planPauseForMoves(Rollout &run, Review &review)

@@ -147,10 +147,12 @@ Result<> reviewRollout(Rollout &run)
     review.stopsServers = schedule.stopsServers;
     review.stopsAllServers = schedule.stopsAllServers;
     planPauseForMoves(run, review);
-    if (!findPasswordsForPause(run, review).isEmpty())
-        review.tasksInPause.append(
-            Text::tr("Do not change the password on its server yet. The run waits "
-                     "for that when all servers have stopped."));
+    if (const Pause pause{.passwordNames = findPasswordsForPause(run, review)};
+        !pause.passwordNames.isEmpty()) {
+        review.tasksInPause += describeTasks(run.isUndo() ? pause.tasksOfUndo() : pause.tasks());
+        review.notes.append(Text::tr("Do not change the password on its server yet. The run waits "
+                                     "for that when all servers have stopped."));
+    }
     review.eventLossWarning = eventLossWarning(run);
     // A mere start behind closed ports has no loss to warn of.
     if (!review.eventLossWarning.isEmpty() && !schedule.stopsAllServers &&

@@ -152,6 +152,13 @@ QString PauseTask::text() const
     return Text::tr("%1: %2").arg(title, task);
 }
 
+QStringList describeTasks(const QList<PauseTask> &tasks)
+{
+    QStringList lines;
+    std::ranges::transform(tasks, std::back_inserter(lines), &PauseTask::text);
+    return lines;
+}
+
 PauseTask Pause::taskOfPublishers() const
 {
     return {
@@ -233,14 +240,8 @@ Pause pauseOfChange(const ProductProfile &profile, const QList<ClusterChange> &c
 
 QVariantMap pauseValues(const Pause &pause)
 {
-    const auto linesOf = [](const QList<PauseTask> &tasks) {
-        QStringList lines;
-        for (const PauseTask &task : tasks)
-            lines.append(task.text());
-        return lines;
-    };
-    const QStringList tasks = linesOf(pause.tasks());
-    const QStringList undoTasks = linesOf(pause.tasksOfUndo());
+    const QStringList tasks = describeTasks(pause.tasks());
+    const QStringList undoTasks = describeTasks(pause.tasksOfUndo());
     return {
         {u"pausesPublishers"_s, pause.pausesPublishers()},
         {u"convertsRecords"_s, pause.convertsRecords},

@@ -20,6 +20,9 @@ struct PauseTask {
     QString text() const;
 };
 
+/// Returns PauseTask::text() of each of `tasks`.
+QStringList describeTasks(const QList<PauseTask> &tasks);
+
 struct Pause {
     QList<DatabaseMove> databaseMoves = {};
     /// True if the events go to another kind of store, so that only the product can copy them.

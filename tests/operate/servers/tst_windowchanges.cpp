@@ -17,6 +17,7 @@
 #include "support/wizarddriver.h"
 
 #include <QApplication>
+#include <QCheckBox>
 #include <QLabel>
 #include <QSettings>
 
@@ -119,6 +120,8 @@ private slots:
         DAS_RUN_STEP(deployment_by_a_colleague_during_the_review_is_asked_about());
         DAS_RUN_STEP(stop_of_all_servers_is_announced_and_needs_no_question());
         DAS_RUN_STEP(plan_that_is_behind_takes_over_the_change_of_a_colleague());
+        DAS_RUN_STEP(window_waits_in_the_pause_for_a_new_password());
+        DAS_RUN_STEP(window_waits_in_the_pause_for_a_copy());
         DAS_RUN_STEP(refused_password_replaces_no_files_unasked());
         DAS_RUN_STEP(window_asks_if_the_password_of_the_nodes_is_refused());
         DAS_RUN_STEP(window_asks_if_the_database_stops_during_the_review());
@@ -141,6 +144,54 @@ private:
                  (command.toUtf8() + run.out + run.err).constData());
         QCOMPARE(m_cluster.java.takeStartsAndStops(), QString());
         QVERIFY(hasNodeHeapSize("900m"));
+    }
+
+    /// Confirms the review that announces `task`, and goes back when the run waits for that task.
+    void deployAndGoBackInPause(const QString &task, const QString &screenshotName)
+    {
+        m_driver->waitForDetail(task);
+        for (QCheckBox *consent : m_driver->find(u"runConsents"_s)->findChildren<QCheckBox *>()) {
+            if (consent->isVisible())
+                consent->click();
+        }
+        QTRY_VERIFY_WITH_TIMEOUT(m_driver->isNextEnabled(), kTimeoutMs);
+        m_driver->saveScreenshot(screenshotName);
+        m_driver->dialogs().confirmationQuestions.clear();
+        m_driver->dialogs().shouldAcceptQuestions = false;
+        m_driver->next();
+        QTRY_VERIFY_WITH_TIMEOUT(!m_driver->wizard().isNavigationBlocked(), kTimeoutMs);
+        m_driver->saveScreenshot(screenshotName + u"-back"_s);
+        QCOMPARE(
+            m_driver->dialogs().confirmationQuestions,
+            QStringList(u"Is it done? Otherwise the nodes start with their previous files."_s));
+        QVERIFY2(m_driver->detail().contains(u"rolled back"_s), qPrintable(m_driver->detail()));
+        QCOMPARE(m_cluster.java.runningServerCount(), 2);
+        QVERIFY(m_driver->wizard().goToStep(u"nodes"_s));
+    }
+
+    void window_waits_in_the_pause_for_a_new_password()
+    {
+        m_driver->click(u"changePasswordButton"_s);
+        m_driver->fill(u"newPasswordEdit"_s, u"new-Passw0rd"_s);
+        m_driver->saveScreenshot(u"pause-new-password"_s);
+        m_driver->click(u"useNewPasswordButton"_s);
+        deployAndGoBackInPause(u"In the pause. Database administrator: Gives"_s,
+                               u"pause-password"_s);
+    }
+
+    void window_waits_in_the_pause_for_a_copy()
+    {
+        const auto nameUserDatabase = [this](const QString &name) {
+            m_driver->session().update(
+                {}, [&name](ClusterPlan &plan) { plan.databases.users.name = name; });
+        };
+        m_driver->session().passwords().set(kDatabasePasswordName, u"db-Passw0rd"_s);
+        nameUserDatabase(u"moved_users"_s);
+        m_driver->click(u"reviewAndDeployButton"_s);
+        deployAndGoBackInPause(u"In the pause. Database administrator: Copies"_s, u"pause-copy"_s);
+        QVERIFY(m_driver->wizard().goToStep(u"cluster"_s));
+        QTRY_COMPARE_WITH_TIMEOUT(pendingText(), u"1 change is not deployed yet."_s, kTimeoutMs);
+        nameUserDatabase(m_cluster.plan.databases.users.name);
     }
 
     void refused_password_replaces_no_files_unasked()
