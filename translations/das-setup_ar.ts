@@ -3503,14 +3503,6 @@
         <translation>ملف JSON يحتوي على كلمات المرور، ولا يمكن لغيرك قراءته</translation>
     </message>
     <message>
-        <source>Draws the cluster as an SVG file</source>
-        <translation>يرسم العنقود في ملف SVG</translation>
-    </message>
-    <message>
-        <source>The SVG file to create</source>
-        <translation>ملف SVG المراد إنشاؤه</translation>
-    </message>
-    <message>
         <source>Shows every line that will change, as a unified diff</source>
         <translation>يعرض كل سطر سيتغير، بتنسيق diff الموحد</translation>
     </message>
@@ -11176,10 +11168,6 @@
         <translation>لا يمرر DAS Setup إلى ssh و sudo إلا المحارف المعروفة.</translation>
     </message>
     <message>
-        <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
-        <translation>--out: لا يمكن لهذا الأمر إنشاء ملف بالامتداد %1. استخدم اسمًا ينتهي بـ .svg. يمكن للنافذة تصدير PNG أيضًا</translation>
-    </message>
-    <message>
         <source>DAS Setup does not check the tables and privileges on %1</source>
         <translation>لا يفحص DAS Setup الجداول والامتيازات على %1</translation>
     </message>
@@ -14408,47 +14396,383 @@
     </message>
     <message>
         <source>Until you answer, the script is on this computer: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>إلى أن تجيب، يبقى البرنامج النصي على هذا الحاسوب: %1</translation>
     </message>
     <message>
         <source>waits for the copy</source>
-        <translation type="unfinished"></translation>
+        <translation>ينتظر النسخ</translation>
     </message>
     <message>
         <source>The data was not copied</source>
-        <translation type="unfinished"></translation>
+        <translation>لم تُنسخ البيانات</translation>
     </message>
     <message>
         <source>Are the publishers paused?</source>
-        <translation type="unfinished"></translation>
+        <translation>هل الناشرون متوقفون مؤقتًا؟</translation>
     </message>
     <message>
         <source>Before you confirm. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>قبل التأكيد. %1</translation>
     </message>
     <message>
         <source>In the pause. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>أثناء التوقف. %1</translation>
     </message>
     <message>
         <source>The publishers are paused.</source>
-        <translation type="unfinished"></translation>
+        <translation>الناشرون متوقفون مؤقتًا.</translation>
     </message>
     <message>
         <source>A server that has run gets other databases, and shows only the events, users and dashboards that are copied there. The section &quot;Move a database&quot; of the guide has the steps.</source>
-        <translation type="unfinished"></translation>
+        <translation>يحصل خادم سبق تشغيله على قواعد بيانات أخرى، ولا يعرض إلا الأحداث والمستخدمين ولوحات المعلومات المنسوخة إليها. تجد الخطوات في قسم &quot;Move a database&quot; من الدليل.</translation>
     </message>
     <message>
         <source>Switch to the other databases?</source>
-        <translation type="unfinished"></translation>
+        <translation>أتريد الانتقال إلى قواعد البيانات الأخرى؟</translation>
     </message>
     <message>
         <source>Switch to the other databases</source>
-        <translation type="unfinished"></translation>
+        <translation>الانتقال إلى قواعد البيانات الأخرى</translation>
     </message>
     <message>
         <source>Gets the new password later</source>
-        <translation type="unfinished"></translation>
+        <translation>كلمة المرور الجديدة لاحقًا</translation>
+    </message>
+    <message>
+        <source>--view: use roles or network</source>
+        <translation>--view: استخدم roles أو network</translation>
+    </message>
+    <message>
+        <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg or .html. The window can export PNG too</source>
+        <translation>--out: لا يستطيع هذا الأمر إنشاء ملف .%1. استخدم اسمًا ينتهي بـ .svg أو .html. تستطيع النافذة تصدير PNG أيضًا</translation>
+    </message>
+    <message>
+        <source>--previous: use a name that ends in .html for --out. Only that page shows a change</source>
+        <translation>--previous: استخدم مع --out اسمًا ينتهي بـ .html. تلك الصفحة وحدها تعرض التغيير</translation>
+    </message>
+    <message>
+        <source>Draws the cluster as an SVG file, or exports a page for a review</source>
+        <translation>يرسم العنقود في ملف SVG، أو يصدّر صفحة للمراجعة</translation>
+    </message>
+    <message>
+        <source>The page has both drawings, the connections, the failures of hosts, the protection, the open issues and the change. It needs no password, pack or key, and contains none.</source>
+        <translation>تضم الصفحة الرسمين والاتصالات وأعطال المضيفين والحماية والمشكلات المفتوحة والتغيير. لا تحتاج إلى كلمة مرور أو حزمة أو مفتاح، ولا تحتوي على أي منها.</translation>
+    </message>
+    <message>
+        <source>The file to create, whose name ends in .svg or .html</source>
+        <translation>الملف المراد إنشاؤه، وينتهي اسمه بـ .svg أو .html</translation>
+    </message>
+    <message>
+        <source>The drawing in an SVG file: roles or network</source>
+        <translation>الرسم في ملف SVG: roles أو network</translation>
+    </message>
+    <message>
+        <source>Any zip of the last set, so that the page shows the change</source>
+        <translation>أي ملف zip من المجموعة الأخيرة، لتعرض الصفحة التغيير</translation>
+    </message>
+    <message>
+        <source>Other addresses</source>
+        <translation>عناوين أخرى</translation>
+    </message>
+    <message>
+        <source>Hosts: %1</source>
+        <translation>المضيفون: %1</translation>
+    </message>
+    <message>
+        <source>to all nodes</source>
+        <translation>إلى كل العقد</translation>
+    </message>
+    <message>
+        <source>to the receivers</source>
+        <translation>إلى المستقبِلات</translation>
+    </message>
+    <message>
+        <source>Among the nodes, not encrypted</source>
+        <translation>بين العقد، غير مشفر</translation>
+    </message>
+    <message>
+        <source>Keep closed</source>
+        <translation>أبقِها مغلقة</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>غير معروف</translation>
+    </message>
+    <message>
+        <source>encryption not known</source>
+        <translation>التشفير غير معروف</translation>
+    </message>
+    <message>
+        <source>All nodes run on %1</source>
+        <translation>تعمل كل العقد على %1</translation>
+    </message>
+    <message>
+        <source>That suits a trial. The whole cluster stops with this host.</source>
+        <translation>هذا مناسب للتجربة. يتوقف العنقود كله مع هذا المضيف.</translation>
+    </message>
+    <message>
+        <source>For production, give each node its own host</source>
+        <translation>للإنتاج، أعطِ كل عقدة مضيفًا خاصًا بها</translation>
+    </message>
+    <message>
+        <source>%1 share one host</source>
+        <translation>تشترك %1 في مضيف واحد</translation>
+    </message>
+    <message>
+        <source>No other node has their role, so none can take over if %1 fails.</source>
+        <translation>لا توجد عقدة أخرى بدورها، فلن تحل أي عقدة محلها إذا تعطل %1.</translation>
+    </message>
+    <message>
+        <source>Give %1 another host</source>
+        <translation>أعطِ %1 مضيفًا آخر</translation>
+    </message>
+    <message>
+        <source>%1 is on the host of %2</source>
+        <translation>يوجد %1 على مضيف %2</translation>
+    </message>
+    <message>
+        <source>If %1 fails, the other nodes lose this server too.</source>
+        <translation>إذا تعطل %1، تفقد العقد الأخرى هذا الخادم أيضًا.</translation>
+    </message>
+    <message>
+        <source>Check the address, or give the server its own host</source>
+        <translation>تحقق من العنوان، أو أعطِ الخادم مضيفًا خاصًا به</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same address</source>
+        <translation>لدى %1 و%2 العنوان نفسه</translation>
+    </message>
+    <message>
+        <source>If they are two hosts, the nodes never reach one of them. Otherwise both stop together.</source>
+        <translation>إن كانا مضيفين فلن تصل العقد إلى أحدهما أبدًا. وإلا فسيتوقفان معًا.</translation>
+    </message>
+    <message>
+        <source>Check the address of %1</source>
+        <translation>تحقق من عنوان %1</translation>
+    </message>
+    <message>
+        <source>%1 has %2, and %3 has %4.</source>
+        <translation>لدى %1 القيمة %2، ولدى %3 القيمة %4.</translation>
+    </message>
+    <message>
+        <source>Check both values</source>
+        <translation>تحقق من القيمتين</translation>
+    </message>
+    <message>
+        <source>No event is received.</source>
+        <translation>لا يُستقبل أي حدث.</translation>
+    </message>
+    <message>
+        <source>No event is stored or read.</source>
+        <translation>لا يُخزَّن أي حدث ولا يُقرأ.</translation>
+    </message>
+    <message>
+        <source>Searches do not work.</source>
+        <translation>لا يعمل البحث.</translation>
+    </message>
+    <message>
+        <source>Searches can miss events, without an error.</source>
+        <translation>قد يغفل البحث أحداثًا دون أي خطأ.</translation>
+    </message>
+    <message>
+        <source>Spark computes no summaries.</source>
+        <translation>لا يحسب Spark أي ملخصات.</translation>
+    </message>
+    <message>
+        <source>Nobody can open the dashboards.</source>
+        <translation>لا يستطيع أحد فتح لوحات المعلومات.</translation>
+    </message>
+    <message>
+        <source>Nobody can sign in, and no node can start.</source>
+        <translation>لا يستطيع أحد تسجيل الدخول، ولا يمكن تشغيل أي عقدة.</translation>
+    </message>
+    <message>
+        <source>No summary is stored or shown.</source>
+        <translation>لا يُخزَّن أي ملخص ولا يُعرض.</translation>
+    </message>
+    <message>
+        <source>Its databases are unavailable, and the nodes may fail to start.</source>
+        <translation>قواعد بياناته غير متاحة، وقد يفشل تشغيل العقد.</translation>
+    </message>
+    <message>
+        <source>HBase creates no table, and replaces no region server.</source>
+        <translation>لا ينشئ HBase أي جدول، ولا يستبدل أي خادم مناطق.</translation>
+    </message>
+    <message>
+        <source>HDFS opens no file, which soon stops the event store and the index.</source>
+        <translation>لا يفتح HDFS أي ملف، فيتوقف مخزن الأحداث والفهرس بعد قليل.</translation>
+    </message>
+    <message>
+        <source>Changed artifacts are not distributed.</source>
+        <translation>لا تُوزَّع العناصر المعدَّلة.</translation>
+    </message>
+    <message>
+        <source>Any host</source>
+        <translation>أي مضيف</translation>
+    </message>
+    <message>
+        <source>Any other host</source>
+        <translation>أي مضيف آخر</translation>
+    </message>
+    <message>
+        <source>Its peers take over. Some events can be lost, or be missing from searches.</source>
+        <translation>يحل نظراؤه محله. قد تُفقد بعض الأحداث أو تغيب عن البحث.</translation>
+    </message>
+    <message>
+        <source>The nodes keep their key</source>
+        <translation>تحتفظ العقد بمفتاحها</translation>
+    </message>
+    <message>
+        <source>The plan does not show which key that is.</source>
+        <translation>لا تبيّن الخطة أي مفتاح هو.</translation>
+    </message>
+    <message>
+        <source>WSO2&apos;s published key</source>
+        <translation>مفتاح WSO2 المنشور</translation>
+    </message>
+    <message>
+        <source>Anyone can pose as a node.</source>
+        <translation>يستطيع أي شخص انتحال صفة عقدة.</translation>
+    </message>
+    <message>
+        <source>Create an own key</source>
+        <translation>إنشاء مفتاح خاص</translation>
+    </message>
+    <message>
+        <source>Own key</source>
+        <translation>مفتاح خاص</translation>
+    </message>
+    <message>
+        <source>Its expiry is not known without the keystore.</source>
+        <translation>لا يُعرف موعد انتهائه دون مخزن المفاتيح.</translation>
+    </message>
+    <message>
+        <source>It is still to be created, so its expiry is not known.</source>
+        <translation>لم يُنشأ بعد، لذا لا يُعرف موعد انتهائه.</translation>
+    </message>
+    <message>
+        <source>Its certificate ends on %1.</source>
+        <translation>تنتهي شهادته في %1.</translation>
+    </message>
+    <message>
+        <source>Renew the certificate</source>
+        <translation>تجديد الشهادة</translation>
+    </message>
+    <message>
+        <source>Own administrator&apos;s password</source>
+        <translation>كلمة مرور خاصة للمسؤول</translation>
+    </message>
+    <message>
+        <source>The nodes keep their administrator&apos;s password</source>
+        <translation>تحتفظ العقد بكلمة مرور المسؤول</translation>
+    </message>
+    <message>
+        <source>The plan does not show whether it is WSO2&apos;s.</source>
+        <translation>لا تبيّن الخطة إن كانت كلمة مرور WSO2.</translation>
+    </message>
+    <message>
+        <source>The administrator&apos;s password is &quot;admin&quot;</source>
+        <translation>كلمة مرور المسؤول هي &quot;admin&quot;</translation>
+    </message>
+    <message>
+        <source>Use an own password</source>
+        <translation>استخدام كلمة مرور خاصة</translation>
+    </message>
+    <message>
+        <source>%1 is not encrypted</source>
+        <translation>%1 غير مشفر</translation>
+    </message>
+    <message>
+        <source>%1 may be unencrypted</source>
+        <translation>قد يكون %1 غير مشفر</translation>
+    </message>
+    <message>
+        <source>Enter an HTTPS URL</source>
+        <translation>إدخال عنوان HTTPS</translation>
+    </message>
+    <message>
+        <source>Events are not encrypted</source>
+        <translation>الأحداث غير مشفرة</translation>
+    </message>
+    <message>
+        <source>Only the publishers&apos; sign-in is.</source>
+        <translation>لا يُشفَّر إلا تسجيل دخول الناشرين.</translation>
+    </message>
+    <message>
+        <source>Unused ports are open</source>
+        <translation>توجد منافذ غير مستخدمة مفتوحة</translation>
+    </message>
+    <message>
+        <source>A firewall must keep them closed.</source>
+        <translation>يجب أن يبقيها جدار حماية مغلقة.</translation>
+    </message>
+    <message>
+        <source>Review the safe values</source>
+        <translation>مراجعة القيم الآمنة</translation>
+    </message>
+    <message>
+        <source>Traffic among the nodes is not encrypted</source>
+        <translation>البيانات بين العقد غير مشفرة</translation>
+    </message>
+    <message>
+        <source>The plan sets no cluster password.</source>
+        <translation>لا تحدد الخطة كلمة مرور للعنقود.</translation>
+    </message>
+    <message>
+        <source>Zips and backups have those files too. The sender has the passwords in a keyring or a secrets file.</source>
+        <translation>تحتوي ملفات zip والنسخ الاحتياطية على تلك الملفات أيضًا. يحتفظ المرسل بكلمات المرور في حلقة مفاتيح أو ملف أسرار.</translation>
+    </message>
+    <message>
+        <source>The nodes have Secure Vault</source>
+        <translation>لدى العقد Secure Vault</translation>
+    </message>
+    <message>
+        <source>A password that is not in it is plain text in their files.</source>
+        <translation>كلمة المرور غير الموجودة فيه تُحفظ نصًا صريحًا في ملفاتها.</translation>
+    </message>
+    <message>
+        <source>Passwords are plain text in the files of each node</source>
+        <translation>كلمات المرور نص صريح في ملفات كل عقدة</translation>
+    </message>
+    <message>
+        <source>encrypted</source>
+        <translation>مشفر</translation>
+    </message>
+    <message>
+        <source>not encrypted</source>
+        <translation>غير مشفر</translation>
+    </message>
+    <message>
+        <source>to the dashboards through %1:%2</source>
+        <translation>إلى لوحات المعلومات عبر %1:%2</translation>
+    </message>
+    <message>
+        <source>An arrow points from the side that connects.</source>
+        <translation>يبدأ السهم من الطرف الذي يتصل.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 seem to have swapped a value</source>
+        <translation>يبدو أن %1 و%2 تبادلا قيمة</translation>
+    </message>
+    <message>
+        <source>Spark stops if all its masters happen to run here.</source>
+        <translation>يتوقف Spark إذا صادف أن كل خوادمه الرئيسية تعمل هنا.</translation>
+    </message>
+    <message>
+        <source>The plan lacks the hosts of some servers.</source>
+        <translation>تفتقر الخطة إلى مضيفي بعض الخوادم.</translation>
+    </message>
+    <message>
+        <source>The plan does not show whether the database hosts replicate.</source>
+        <translation>لا تبيّن الخطة إن كان مضيفو قاعدة البيانات ينسخون بياناتهم.</translation>
+    </message>
+    <message>
+        <source>Its server or its driver decides that.</source>
+        <translation>يحدد ذلك خادمه أو برنامج تشغيله.</translation>
+    </message>
+    <message>
+        <source>Hazelcast and Spark ask for a password, but the HA mode has none.</source>
+        <translation>يطلب Hazelcast وSpark كلمة مرور، أما وضع HA فليست له كلمة مرور.</translation>
     </message>
 </context>
 <context>
@@ -16064,6 +16388,49 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
+    <name>das::ExportLinks</name>
+    <message>
+        <source>E&amp;xport drawing...</source>
+        <translation>تصدير الرسم(&amp;X)...</translation>
+    </message>
+    <message>
+        <source>Export for review...</source>
+        <translation>تصدير للمراجعة...</translation>
+    </message>
+    <message>
+        <source>&amp;SVG, for web pages and editors...</source>
+        <translation>SVG، لصفحات الويب والمحررات(&amp;S)...</translation>
+    </message>
+    <message>
+        <source>&amp;PNG, for documents and mail...</source>
+        <translation>PNG، للمستندات والبريد(&amp;P)...</translation>
+    </message>
+    <message>
+        <source>Made by %1 %2, %3</source>
+        <translation>أُنشئ باستخدام %1 %2، %3</translation>
+    </message>
+    <message>
+        <source>Export for review</source>
+        <translation>تصدير للمراجعة</translation>
+    </message>
+    <message>
+        <source>Export drawing</source>
+        <translation>تصدير الرسم</translation>
+    </message>
+    <message>
+        <source>%1 file (*.%2)</source>
+        <translation>ملف %1 (*.%2)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written</source>
+        <translation>تتعذر كتابة %1</translation>
+    </message>
+    <message>
+        <source>Exported as %1</source>
+        <translation>تم التصدير باسم %1</translation>
+    </message>
+</context>
+<context>
     <name>das::FieldIssue</name>
     <message>
         <source>Solved: %1</source>
@@ -17292,6 +17659,17 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
+    <name>das::NetworkPanel</name>
+    <message>
+        <source>If one host fails</source>
+        <translation>إذا تعطل مضيف واحد</translation>
+    </message>
+    <message>
+        <source>Protection</source>
+        <translation>الحماية</translation>
+    </message>
+</context>
+<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -17707,15 +18085,15 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
     <message>
         <source>Use password</source>
-        <translation type="unfinished"></translation>
+        <translation>استخدام كلمة المرور</translation>
     </message>
     <message>
         <source>The service that gets another password.</source>
-        <translation type="unfinished"></translation>
+        <translation>الخدمة التي تحصل على كلمة مرور أخرى.</translation>
     </message>
     <message>
         <source>Do not change it on its server yet, or the running nodes lose events. The steps of the change say when.</source>
-        <translation type="unfinished"></translation>
+        <translation>لا تغيّرها على خادمها الآن، وإلا فقدت العقد العاملة أحداثًا. تحدد خطوات التغيير الوقت المناسب.</translation>
     </message>
 </context>
 <context>
@@ -17791,41 +18169,6 @@ If the databases are on several servers, add connections under &quot;More option
             <numerusform>تختلف العقد عن هذه الخطة في %n إعدادًا.</numerusform>
             <numerusform>تختلف العقد عن هذه الخطة في %n إعداد.</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>das::PlanDrawing</name>
-    <message>
-        <source>Made by %1 %2, %3</source>
-        <translation>أُنشئ باستخدام %1 %2، %3</translation>
-    </message>
-    <message>
-        <source>Export drawing</source>
-        <translation>تصدير الرسم</translation>
-    </message>
-    <message>
-        <source>%1 file (*.%2)</source>
-        <translation>ملف %1 (*.%2)</translation>
-    </message>
-    <message>
-        <source>Exported as %1</source>
-        <translation>تم التصدير باسم %1</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written</source>
-        <translation>تتعذر كتابة %1</translation>
-    </message>
-    <message>
-        <source>E&amp;xport drawing...</source>
-        <translation>تصدير الرسم(&amp;X)...</translation>
-    </message>
-    <message>
-        <source>&amp;SVG, for web pages and editors...</source>
-        <translation>SVG، لصفحات الويب والمحررات(&amp;S)...</translation>
-    </message>
-    <message>
-        <source>&amp;PNG, for documents and mail...</source>
-        <translation>PNG، للمستندات والبريد(&amp;P)...</translation>
     </message>
 </context>
 <context>
@@ -18504,6 +18847,14 @@ If the databases are on several servers, add connections under &quot;More option
             <numerusform>ينقص %n عنصرًا</numerusform>
             <numerusform>ينقص %n عنصر</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Drawing of the network</source>
+        <translation>رسم الشبكة</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>الشبكة</translation>
     </message>
 </context>
 <context>
@@ -19536,14 +19887,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>تتشارك كل العقد سجل موارد حوكمة واحدًا</translation>
     </message>
     <message>
-        <source>Binary events (TLS)</source>
-        <translation>الأحداث الثنائية (TLS)</translation>
-    </message>
-    <message>
-        <source>Binary events (TLS), unused here</source>
-        <translation>الأحداث الثنائية (TLS)، غير مستخدمة هنا</translation>
-    </message>
-    <message>
         <source>Binary events</source>
         <translation>الأحداث الثنائية</translation>
     </message>
@@ -19806,14 +20149,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Thrift authentication, if enabled</source>
         <translation>مصادقة Thrift، إن كانت مفعّلة</translation>
-    </message>
-    <message>
-        <source>Thrift events (TLS)</source>
-        <translation>أحداث Thrift (TLS)</translation>
-    </message>
-    <message>
-        <source>Thrift events (TLS), unused here</source>
-        <translation>أحداث Thrift (TLS)، غير مستخدمة هنا</translation>
     </message>
     <message>
         <source>Thrift events</source>
@@ -20218,6 +20553,22 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>The page of Spark&apos;s master could end the application without a sign-in</source>
         <translation>يمكن لصفحة Spark الرئيسية إنهاء التطبيق دون تسجيل دخول</translation>
+    </message>
+    <message>
+        <source>Binary sign-in (TLS)</source>
+        <translation>تسجيل دخول ثنائي (TLS)</translation>
+    </message>
+    <message>
+        <source>Binary sign-in (TLS), unused here</source>
+        <translation>تسجيل دخول ثنائي (TLS)، غير مستخدم هنا</translation>
+    </message>
+    <message>
+        <source>Thrift sign-in (TLS)</source>
+        <translation>تسجيل دخول Thrift (TLS)</translation>
+    </message>
+    <message>
+        <source>Thrift sign-in (TLS), unused here</source>
+        <translation>تسجيل دخول Thrift (TLS)، غير مستخدم هنا</translation>
     </message>
 </context>
 </TS>

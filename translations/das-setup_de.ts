@@ -3499,14 +3499,6 @@
         <translation>JSON-Datei mit den Passwörtern, nur für Sie lesbar</translation>
     </message>
     <message>
-        <source>Draws the cluster as an SVG file</source>
-        <translation>Zeichnet den Cluster als SVG-Datei</translation>
-    </message>
-    <message>
-        <source>The SVG file to create</source>
-        <translation>Die zu erstellende SVG-Datei</translation>
-    </message>
-    <message>
         <source>Shows every line that will change, as a unified diff</source>
         <translation>Zeigt jede Zeile, die sich ändern wird, als Unified Diff</translation>
     </message>
@@ -11032,10 +11024,6 @@
         <translation>DAS Setup übergibt nur bekannte Zeichen an ssh und sudo.</translation>
     </message>
     <message>
-        <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
-        <translation>--out: Dieser Befehl kann keine .%1-Datei erstellen. Verwenden Sie einen Namen, der auf .svg endet. Das Fenster kann auch PNG exportieren</translation>
-    </message>
-    <message>
         <source>DAS Setup does not check the tables and privileges on %1</source>
         <translation>DAS Setup prüft die Tabellen und Rechte auf %1 nicht</translation>
     </message>
@@ -14200,47 +14188,383 @@
     </message>
     <message>
         <source>Until you answer, the script is on this computer: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Bis zu Ihrer Antwort liegt das Skript auf diesem Computer: %1</translation>
     </message>
     <message>
         <source>waits for the copy</source>
-        <translation type="unfinished"></translation>
+        <translation>wartet auf die Kopie</translation>
     </message>
     <message>
         <source>The data was not copied</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Daten wurden nicht kopiert</translation>
     </message>
     <message>
         <source>Are the publishers paused?</source>
-        <translation type="unfinished"></translation>
+        <translation>Sind die Publisher angehalten?</translation>
     </message>
     <message>
         <source>Before you confirm. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Vor der Bestätigung. %1</translation>
     </message>
     <message>
         <source>In the pause. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>In der Pause. %1</translation>
     </message>
     <message>
         <source>The publishers are paused.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Publisher sind angehalten.</translation>
     </message>
     <message>
         <source>A server that has run gets other databases, and shows only the events, users and dashboards that are copied there. The section &quot;Move a database&quot; of the guide has the steps.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Server, der schon lief, erhält andere Datenbanken und zeigt nur die Ereignisse, Benutzer und Dashboards, die dorthin kopiert werden. Der Abschnitt „Move a database“ der Anleitung nennt die Schritte.</translation>
     </message>
     <message>
         <source>Switch to the other databases?</source>
-        <translation type="unfinished"></translation>
+        <translation>Zu den anderen Datenbanken wechseln?</translation>
     </message>
     <message>
         <source>Switch to the other databases</source>
-        <translation type="unfinished"></translation>
+        <translation>Zu den anderen Datenbanken wechseln</translation>
     </message>
     <message>
         <source>Gets the new password later</source>
-        <translation type="unfinished"></translation>
+        <translation>Neues Passwort folgt</translation>
+    </message>
+    <message>
+        <source>--view: use roles or network</source>
+        <translation>--view: Verwenden Sie roles oder network</translation>
+    </message>
+    <message>
+        <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg or .html. The window can export PNG too</source>
+        <translation>--out: Dieser Befehl kann keine .%1-Datei erstellen. Verwenden Sie einen Namen, der auf .svg oder .html endet. Das Fenster kann auch PNG exportieren</translation>
+    </message>
+    <message>
+        <source>--previous: use a name that ends in .html for --out. Only that page shows a change</source>
+        <translation>--previous: Verwenden Sie für --out einen Namen, der auf .html endet. Nur diese Seite zeigt eine Änderung</translation>
+    </message>
+    <message>
+        <source>Draws the cluster as an SVG file, or exports a page for a review</source>
+        <translation>Zeichnet den Cluster als SVG-Datei oder exportiert eine Seite zur Prüfung</translation>
+    </message>
+    <message>
+        <source>The page has both drawings, the connections, the failures of hosts, the protection, the open issues and the change. It needs no password, pack or key, and contains none.</source>
+        <translation>Die Seite enthält beide Zeichnungen, die Verbindungen, die Ausfälle von Hosts, den Schutz, die offenen Probleme und die Änderung. Sie braucht und enthält weder Passwort noch Paket noch Schlüssel.</translation>
+    </message>
+    <message>
+        <source>The file to create, whose name ends in .svg or .html</source>
+        <translation>Die zu erstellende Datei, deren Name auf .svg oder .html endet</translation>
+    </message>
+    <message>
+        <source>The drawing in an SVG file: roles or network</source>
+        <translation>Die Zeichnung in einer SVG-Datei: roles oder network</translation>
+    </message>
+    <message>
+        <source>Any zip of the last set, so that the page shows the change</source>
+        <translation>Ein beliebiges Zip des letzten Satzes, damit die Seite die Änderung zeigt</translation>
+    </message>
+    <message>
+        <source>Other addresses</source>
+        <translation>Andere Adressen</translation>
+    </message>
+    <message>
+        <source>Hosts: %1</source>
+        <translation>Hosts: %1</translation>
+    </message>
+    <message>
+        <source>to all nodes</source>
+        <translation>zu allen Knoten</translation>
+    </message>
+    <message>
+        <source>to the receivers</source>
+        <translation>zu den Receivern</translation>
+    </message>
+    <message>
+        <source>Among the nodes, not encrypted</source>
+        <translation>Zwischen den Knoten, unverschlüsselt</translation>
+    </message>
+    <message>
+        <source>Keep closed</source>
+        <translation>Geschlossen halten</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>encryption not known</source>
+        <translation>TLS unbekannt</translation>
+    </message>
+    <message>
+        <source>All nodes run on %1</source>
+        <translation>Alle Knoten laufen auf %1</translation>
+    </message>
+    <message>
+        <source>That suits a trial. The whole cluster stops with this host.</source>
+        <translation>Das eignet sich zum Ausprobieren. Mit diesem Host fällt der ganze Cluster aus.</translation>
+    </message>
+    <message>
+        <source>For production, give each node its own host</source>
+        <translation>Geben Sie für den Produktivbetrieb jedem Knoten einen eigenen Host</translation>
+    </message>
+    <message>
+        <source>%1 share one host</source>
+        <translation>%1 teilen sich einen Host</translation>
+    </message>
+    <message>
+        <source>No other node has their role, so none can take over if %1 fails.</source>
+        <translation>Kein anderer Knoten hat ihre Rolle, also kann keiner übernehmen, wenn %1 ausfällt.</translation>
+    </message>
+    <message>
+        <source>Give %1 another host</source>
+        <translation>Geben Sie %1 einen anderen Host</translation>
+    </message>
+    <message>
+        <source>%1 is on the host of %2</source>
+        <translation>%1 liegt auf dem Host von %2</translation>
+    </message>
+    <message>
+        <source>If %1 fails, the other nodes lose this server too.</source>
+        <translation>Wenn %1 ausfällt, verlieren die anderen Knoten auch diesen Server.</translation>
+    </message>
+    <message>
+        <source>Check the address, or give the server its own host</source>
+        <translation>Prüfen Sie die Adresse, oder geben Sie dem Server einen eigenen Host</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same address</source>
+        <translation>%1 und %2 haben dieselbe Adresse</translation>
+    </message>
+    <message>
+        <source>If they are two hosts, the nodes never reach one of them. Otherwise both stop together.</source>
+        <translation>Sind es zwei Hosts, erreichen die Knoten einen davon nie. Andernfalls fallen beide zusammen aus.</translation>
+    </message>
+    <message>
+        <source>Check the address of %1</source>
+        <translation>Prüfen Sie die Adresse von %1</translation>
+    </message>
+    <message>
+        <source>%1 has %2, and %3 has %4.</source>
+        <translation>%1 hat %2, und %3 hat %4.</translation>
+    </message>
+    <message>
+        <source>Check both values</source>
+        <translation>Prüfen Sie beide Werte</translation>
+    </message>
+    <message>
+        <source>No event is received.</source>
+        <translation>Kein Ereignis wird empfangen.</translation>
+    </message>
+    <message>
+        <source>No event is stored or read.</source>
+        <translation>Kein Ereignis wird gespeichert oder gelesen.</translation>
+    </message>
+    <message>
+        <source>Searches do not work.</source>
+        <translation>Suchen funktionieren nicht.</translation>
+    </message>
+    <message>
+        <source>Searches can miss events, without an error.</source>
+        <translation>Suchen können Ereignisse übersehen, ohne Fehlermeldung.</translation>
+    </message>
+    <message>
+        <source>Spark computes no summaries.</source>
+        <translation>Spark berechnet keine Zusammenfassungen.</translation>
+    </message>
+    <message>
+        <source>Nobody can open the dashboards.</source>
+        <translation>Niemand kann die Dashboards öffnen.</translation>
+    </message>
+    <message>
+        <source>Nobody can sign in, and no node can start.</source>
+        <translation>Niemand kann sich anmelden, und kein Knoten kann starten.</translation>
+    </message>
+    <message>
+        <source>No summary is stored or shown.</source>
+        <translation>Keine Zusammenfassung wird gespeichert oder angezeigt.</translation>
+    </message>
+    <message>
+        <source>Its databases are unavailable, and the nodes may fail to start.</source>
+        <translation>Seine Datenbanken sind nicht verfügbar, und der Start der Knoten kann scheitern.</translation>
+    </message>
+    <message>
+        <source>HBase creates no table, and replaces no region server.</source>
+        <translation>HBase erstellt keine Tabelle und ersetzt keinen Region-Server.</translation>
+    </message>
+    <message>
+        <source>HDFS opens no file, which soon stops the event store and the index.</source>
+        <translation>HDFS öffnet keine Datei, was bald den Ereignisspeicher und den Index anhält.</translation>
+    </message>
+    <message>
+        <source>Changed artifacts are not distributed.</source>
+        <translation>Geänderte Artefakte werden nicht verteilt.</translation>
+    </message>
+    <message>
+        <source>Any host</source>
+        <translation>Jeder Host</translation>
+    </message>
+    <message>
+        <source>Any other host</source>
+        <translation>Jeder andere Host</translation>
+    </message>
+    <message>
+        <source>Its peers take over. Some events can be lost, or be missing from searches.</source>
+        <translation>Die anderen übernehmen. Einige Ereignisse können verloren gehen oder in Suchen fehlen.</translation>
+    </message>
+    <message>
+        <source>The nodes keep their key</source>
+        <translation>Die Knoten behalten ihren Schlüssel</translation>
+    </message>
+    <message>
+        <source>The plan does not show which key that is.</source>
+        <translation>Der Plan zeigt nicht, welcher Schlüssel das ist.</translation>
+    </message>
+    <message>
+        <source>WSO2&apos;s published key</source>
+        <translation>Veröffentlichter Schlüssel von WSO2</translation>
+    </message>
+    <message>
+        <source>Anyone can pose as a node.</source>
+        <translation>Jeder kann sich als Knoten ausgeben.</translation>
+    </message>
+    <message>
+        <source>Create an own key</source>
+        <translation>Eigenen Schlüssel erstellen</translation>
+    </message>
+    <message>
+        <source>Own key</source>
+        <translation>Eigener Schlüssel</translation>
+    </message>
+    <message>
+        <source>Its expiry is not known without the keystore.</source>
+        <translation>Ohne den Keystore ist sein Ablauf unbekannt.</translation>
+    </message>
+    <message>
+        <source>It is still to be created, so its expiry is not known.</source>
+        <translation>Er wird erst noch erstellt, daher ist sein Ablauf unbekannt.</translation>
+    </message>
+    <message>
+        <source>Its certificate ends on %1.</source>
+        <translation>Sein Zertifikat endet am %1.</translation>
+    </message>
+    <message>
+        <source>Renew the certificate</source>
+        <translation>Zertifikat erneuern</translation>
+    </message>
+    <message>
+        <source>Own administrator&apos;s password</source>
+        <translation>Eigenes Administratorpasswort</translation>
+    </message>
+    <message>
+        <source>The nodes keep their administrator&apos;s password</source>
+        <translation>Die Knoten behalten ihr Administratorpasswort</translation>
+    </message>
+    <message>
+        <source>The plan does not show whether it is WSO2&apos;s.</source>
+        <translation>Der Plan zeigt nicht, ob es das von WSO2 ist.</translation>
+    </message>
+    <message>
+        <source>The administrator&apos;s password is &quot;admin&quot;</source>
+        <translation>Das Administratorpasswort ist „admin“</translation>
+    </message>
+    <message>
+        <source>Use an own password</source>
+        <translation>Eigenes Passwort verwenden</translation>
+    </message>
+    <message>
+        <source>%1 is not encrypted</source>
+        <translation>%1 ist unverschlüsselt</translation>
+    </message>
+    <message>
+        <source>%1 may be unencrypted</source>
+        <translation>%1 ist möglicherweise unverschlüsselt</translation>
+    </message>
+    <message>
+        <source>Enter an HTTPS URL</source>
+        <translation>HTTPS-URL eingeben</translation>
+    </message>
+    <message>
+        <source>Events are not encrypted</source>
+        <translation>Ereignisse sind unverschlüsselt</translation>
+    </message>
+    <message>
+        <source>Only the publishers&apos; sign-in is.</source>
+        <translation>Nur die Anmeldung der Publisher ist verschlüsselt.</translation>
+    </message>
+    <message>
+        <source>Unused ports are open</source>
+        <translation>Ungenutzte Ports sind offen</translation>
+    </message>
+    <message>
+        <source>A firewall must keep them closed.</source>
+        <translation>Eine Firewall muss sie geschlossen halten.</translation>
+    </message>
+    <message>
+        <source>Review the safe values</source>
+        <translation>Sichere Werte prüfen</translation>
+    </message>
+    <message>
+        <source>Traffic among the nodes is not encrypted</source>
+        <translation>Der Verkehr zwischen den Knoten ist unverschlüsselt</translation>
+    </message>
+    <message>
+        <source>The plan sets no cluster password.</source>
+        <translation>Der Plan setzt kein Cluster-Passwort.</translation>
+    </message>
+    <message>
+        <source>Zips and backups have those files too. The sender has the passwords in a keyring or a secrets file.</source>
+        <translation>Auch Zips und Sicherungen enthalten diese Dateien. Der Absender hat die Passwörter in einem Schlüsselbund oder einer Passwortdatei.</translation>
+    </message>
+    <message>
+        <source>The nodes have Secure Vault</source>
+        <translation>Die Knoten haben Secure Vault</translation>
+    </message>
+    <message>
+        <source>A password that is not in it is plain text in their files.</source>
+        <translation>Ein Passwort, das nicht darin liegt, steht im Klartext in ihren Dateien.</translation>
+    </message>
+    <message>
+        <source>Passwords are plain text in the files of each node</source>
+        <translation>Passwörter stehen im Klartext in den Dateien jedes Knotens</translation>
+    </message>
+    <message>
+        <source>encrypted</source>
+        <translation>verschlüsselt</translation>
+    </message>
+    <message>
+        <source>not encrypted</source>
+        <translation>ohne TLS</translation>
+    </message>
+    <message>
+        <source>to the dashboards through %1:%2</source>
+        <translation>zu den Dashboards über %1:%2</translation>
+    </message>
+    <message>
+        <source>An arrow points from the side that connects.</source>
+        <translation>Ein Pfeil beginnt auf der Seite, die sich verbindet.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 seem to have swapped a value</source>
+        <translation>Bei %1 und %2 scheint ein Wert vertauscht zu sein</translation>
+    </message>
+    <message>
+        <source>Spark stops if all its masters happen to run here.</source>
+        <translation>Spark fällt aus, falls alle seine Master gerade hier laufen.</translation>
+    </message>
+    <message>
+        <source>The plan lacks the hosts of some servers.</source>
+        <translation>Im Plan fehlen die Hosts einiger Server.</translation>
+    </message>
+    <message>
+        <source>The plan does not show whether the database hosts replicate.</source>
+        <translation>Der Plan zeigt nicht, ob die Datenbank-Hosts replizieren.</translation>
+    </message>
+    <message>
+        <source>Its server or its driver decides that.</source>
+        <translation>Das entscheidet sein Server oder sein Treiber.</translation>
+    </message>
+    <message>
+        <source>Hazelcast and Spark ask for a password, but the HA mode has none.</source>
+        <translation>Hazelcast und Spark verlangen ein Passwort, der HA-Modus hat keines.</translation>
     </message>
 </context>
 <context>
@@ -15760,6 +16084,49 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     </message>
 </context>
 <context>
+    <name>das::ExportLinks</name>
+    <message>
+        <source>E&amp;xport drawing...</source>
+        <translation>Diagramm e&amp;xportieren...</translation>
+    </message>
+    <message>
+        <source>Export for review...</source>
+        <translation>Zur Prüfung exportieren...</translation>
+    </message>
+    <message>
+        <source>&amp;SVG, for web pages and editors...</source>
+        <translation>&amp;SVG, für Webseiten und Editoren...</translation>
+    </message>
+    <message>
+        <source>&amp;PNG, for documents and mail...</source>
+        <translation>&amp;PNG, für Dokumente und E-Mails...</translation>
+    </message>
+    <message>
+        <source>Made by %1 %2, %3</source>
+        <translation>Erstellt mit %1 %2, %3</translation>
+    </message>
+    <message>
+        <source>Export for review</source>
+        <translation>Zur Prüfung exportieren</translation>
+    </message>
+    <message>
+        <source>Export drawing</source>
+        <translation>Diagramm exportieren</translation>
+    </message>
+    <message>
+        <source>%1 file (*.%2)</source>
+        <translation>%1-Datei (*.%2)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written</source>
+        <translation>%1 kann nicht geschrieben werden</translation>
+    </message>
+    <message>
+        <source>Exported as %1</source>
+        <translation>Als %1 exportiert</translation>
+    </message>
+</context>
+<context>
     <name>das::FieldIssue</name>
     <message>
         <source>Solved: %1</source>
@@ -16900,6 +17267,17 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     </message>
 </context>
 <context>
+    <name>das::NetworkPanel</name>
+    <message>
+        <source>If one host fails</source>
+        <translation>Wenn ein Host ausfällt</translation>
+    </message>
+    <message>
+        <source>Protection</source>
+        <translation>Schutz</translation>
+    </message>
+</context>
+<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -17279,15 +17657,15 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     </message>
     <message>
         <source>Use password</source>
-        <translation type="unfinished"></translation>
+        <translation>Passwort verwenden</translation>
     </message>
     <message>
         <source>The service that gets another password.</source>
-        <translation type="unfinished"></translation>
+        <translation>Der Dienst, der ein anderes Passwort erhält.</translation>
     </message>
     <message>
         <source>Do not change it on its server yet, or the running nodes lose events. The steps of the change say when.</source>
-        <translation type="unfinished"></translation>
+        <translation>Ändern Sie es noch nicht auf seinem Server, sonst verlieren die laufenden Knoten Ereignisse. Die Schritte der Änderung nennen den Zeitpunkt.</translation>
     </message>
 </context>
 <context>
@@ -17355,41 +17733,6 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
             <numerusform>Die Knoten weichen in %n Einstellung von diesem Plan ab.</numerusform>
             <numerusform>Die Knoten weichen in %n Einstellungen von diesem Plan ab.</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>das::PlanDrawing</name>
-    <message>
-        <source>Made by %1 %2, %3</source>
-        <translation>Erstellt mit %1 %2, %3</translation>
-    </message>
-    <message>
-        <source>Export drawing</source>
-        <translation>Diagramm exportieren</translation>
-    </message>
-    <message>
-        <source>%1 file (*.%2)</source>
-        <translation>%1-Datei (*.%2)</translation>
-    </message>
-    <message>
-        <source>Exported as %1</source>
-        <translation>Als %1 exportiert</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written</source>
-        <translation>%1 kann nicht geschrieben werden</translation>
-    </message>
-    <message>
-        <source>E&amp;xport drawing...</source>
-        <translation>Diagramm e&amp;xportieren...</translation>
-    </message>
-    <message>
-        <source>&amp;SVG, for web pages and editors...</source>
-        <translation>&amp;SVG, für Webseiten und Editoren...</translation>
-    </message>
-    <message>
-        <source>&amp;PNG, for documents and mail...</source>
-        <translation>&amp;PNG, für Dokumente und E-Mails...</translation>
     </message>
 </context>
 <context>
@@ -18020,6 +18363,14 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
             <numerusform>%n Element fehlt</numerusform>
             <numerusform>%n Elemente fehlen</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Drawing of the network</source>
+        <translation>Zeichnung des Netzwerks</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>Netzwerk</translation>
     </message>
 </context>
 <context>
@@ -19020,14 +19371,6 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <translation>Alle Knoten teilen sich eine Governance-Registry</translation>
     </message>
     <message>
-        <source>Binary events (TLS)</source>
-        <translation>Binärereignisse (TLS)</translation>
-    </message>
-    <message>
-        <source>Binary events (TLS), unused here</source>
-        <translation>Binärereignisse (TLS), hier ungenutzt</translation>
-    </message>
-    <message>
         <source>Binary events</source>
         <translation>Binärereignisse</translation>
     </message>
@@ -19290,14 +19633,6 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     <message>
         <source>Thrift authentication, if enabled</source>
         <translation>Thrift-Authentifizierung, falls aktiviert</translation>
-    </message>
-    <message>
-        <source>Thrift events (TLS)</source>
-        <translation>Thrift-Ereignisse (TLS)</translation>
-    </message>
-    <message>
-        <source>Thrift events (TLS), unused here</source>
-        <translation>Thrift-Ereignisse (TLS), hier ungenutzt</translation>
     </message>
     <message>
         <source>Thrift events</source>
@@ -19702,6 +20037,22 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     <message>
         <source>The page of Spark&apos;s master could end the application without a sign-in</source>
         <translation>Die Seite des Spark-Masters könnte die Anwendung ohne Anmeldung beenden</translation>
+    </message>
+    <message>
+        <source>Binary sign-in (TLS)</source>
+        <translation>Binäre Anmeldung (TLS)</translation>
+    </message>
+    <message>
+        <source>Binary sign-in (TLS), unused here</source>
+        <translation>Binäre Anmeldung (TLS), hier ungenutzt</translation>
+    </message>
+    <message>
+        <source>Thrift sign-in (TLS)</source>
+        <translation>Thrift-Anmeldung (TLS)</translation>
+    </message>
+    <message>
+        <source>Thrift sign-in (TLS), unused here</source>
+        <translation>Thrift-Anmeldung (TLS), hier ungenutzt</translation>
     </message>
 </context>
 </TS>

@@ -3499,14 +3499,6 @@
         <translation>Archivo JSON con las contraseñas, que solo usted puede leer</translation>
     </message>
     <message>
-        <source>Draws the cluster as an SVG file</source>
-        <translation>Dibuja el clúster en un archivo SVG</translation>
-    </message>
-    <message>
-        <source>The SVG file to create</source>
-        <translation>El archivo SVG que se creará</translation>
-    </message>
-    <message>
         <source>Shows every line that will change, as a unified diff</source>
         <translation>Muestra cada línea que cambiará, como diff unificado</translation>
     </message>
@@ -11032,10 +11024,6 @@
         <translation>DAS Setup solo pasa caracteres conocidos a ssh y sudo.</translation>
     </message>
     <message>
-        <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
-        <translation>--out: este comando no puede crear un archivo .%1. Use un nombre que termine en .svg. La ventana también puede exportar PNG</translation>
-    </message>
-    <message>
         <source>DAS Setup does not check the tables and privileges on %1</source>
         <translation>DAS Setup no comprueba las tablas ni los privilegios en %1</translation>
     </message>
@@ -14200,47 +14188,383 @@
     </message>
     <message>
         <source>Until you answer, the script is on this computer: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Hasta que responda, el script está en este equipo: %1</translation>
     </message>
     <message>
         <source>waits for the copy</source>
-        <translation type="unfinished"></translation>
+        <translation>espera la copia</translation>
     </message>
     <message>
         <source>The data was not copied</source>
-        <translation type="unfinished"></translation>
+        <translation>Los datos no se copiaron</translation>
     </message>
     <message>
         <source>Are the publishers paused?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Están pausados los publicadores?</translation>
     </message>
     <message>
         <source>Before you confirm. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Antes de confirmar. %1</translation>
     </message>
     <message>
         <source>In the pause. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Durante la pausa. %1</translation>
     </message>
     <message>
         <source>The publishers are paused.</source>
-        <translation type="unfinished"></translation>
+        <translation>Los publicadores están pausados.</translation>
     </message>
     <message>
         <source>A server that has run gets other databases, and shows only the events, users and dashboards that are copied there. The section &quot;Move a database&quot; of the guide has the steps.</source>
-        <translation type="unfinished"></translation>
+        <translation>Un servidor que ya se ejecutó recibe otras bases de datos, y solo muestra los eventos, usuarios y paneles que se copien allí. La sección «Move a database» de la guía tiene los pasos.</translation>
     </message>
     <message>
         <source>Switch to the other databases?</source>
-        <translation type="unfinished"></translation>
+        <translation>¿Cambiar a las otras bases de datos?</translation>
     </message>
     <message>
         <source>Switch to the other databases</source>
-        <translation type="unfinished"></translation>
+        <translation>Cambiar a las otras bases de datos</translation>
     </message>
     <message>
         <source>Gets the new password later</source>
-        <translation type="unfinished"></translation>
+        <translation>Nueva contraseña pendiente</translation>
+    </message>
+    <message>
+        <source>--view: use roles or network</source>
+        <translation>--view: use roles o network</translation>
+    </message>
+    <message>
+        <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg or .html. The window can export PNG too</source>
+        <translation>--out: este comando no puede crear un archivo .%1. Use un nombre que termine en .svg o .html. La ventana también puede exportar PNG</translation>
+    </message>
+    <message>
+        <source>--previous: use a name that ends in .html for --out. Only that page shows a change</source>
+        <translation>--previous: use para --out un nombre que termine en .html. Solo esa página muestra un cambio</translation>
+    </message>
+    <message>
+        <source>Draws the cluster as an SVG file, or exports a page for a review</source>
+        <translation>Dibuja el clúster como archivo SVG, o exporta una página para una revisión</translation>
+    </message>
+    <message>
+        <source>The page has both drawings, the connections, the failures of hosts, the protection, the open issues and the change. It needs no password, pack or key, and contains none.</source>
+        <translation>La página tiene ambos dibujos, las conexiones, los fallos de hosts, la protección, los problemas abiertos y el cambio. No necesita ni contiene contraseñas, paquete o clave.</translation>
+    </message>
+    <message>
+        <source>The file to create, whose name ends in .svg or .html</source>
+        <translation>El archivo que se crea, cuyo nombre termina en .svg o .html</translation>
+    </message>
+    <message>
+        <source>The drawing in an SVG file: roles or network</source>
+        <translation>El dibujo de un archivo SVG: roles o network</translation>
+    </message>
+    <message>
+        <source>Any zip of the last set, so that the page shows the change</source>
+        <translation>Cualquier zip del último conjunto, para que la página muestre el cambio</translation>
+    </message>
+    <message>
+        <source>Other addresses</source>
+        <translation>Otras direcciones</translation>
+    </message>
+    <message>
+        <source>Hosts: %1</source>
+        <translation>Hosts: %1</translation>
+    </message>
+    <message>
+        <source>to all nodes</source>
+        <translation>a todos los nodos</translation>
+    </message>
+    <message>
+        <source>to the receivers</source>
+        <translation>a los receptores</translation>
+    </message>
+    <message>
+        <source>Among the nodes, not encrypted</source>
+        <translation>Entre los nodos, sin cifrar</translation>
+    </message>
+    <message>
+        <source>Keep closed</source>
+        <translation>Mantener cerrados</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>desconocido</translation>
+    </message>
+    <message>
+        <source>encryption not known</source>
+        <translation>cifrado desconocido</translation>
+    </message>
+    <message>
+        <source>All nodes run on %1</source>
+        <translation>Todos los nodos se ejecutan en %1</translation>
+    </message>
+    <message>
+        <source>That suits a trial. The whole cluster stops with this host.</source>
+        <translation>Sirve para una prueba. Todo el clúster se detiene con este host.</translation>
+    </message>
+    <message>
+        <source>For production, give each node its own host</source>
+        <translation>Para producción, dé a cada nodo su propio host</translation>
+    </message>
+    <message>
+        <source>%1 share one host</source>
+        <translation>%1 comparten un host</translation>
+    </message>
+    <message>
+        <source>No other node has their role, so none can take over if %1 fails.</source>
+        <translation>Ningún otro nodo tiene su rol, así que ninguno puede sustituirlos si %1 falla.</translation>
+    </message>
+    <message>
+        <source>Give %1 another host</source>
+        <translation>Dé a %1 otro host</translation>
+    </message>
+    <message>
+        <source>%1 is on the host of %2</source>
+        <translation>%1 está en el host de %2</translation>
+    </message>
+    <message>
+        <source>If %1 fails, the other nodes lose this server too.</source>
+        <translation>Si %1 falla, los otros nodos pierden también este servidor.</translation>
+    </message>
+    <message>
+        <source>Check the address, or give the server its own host</source>
+        <translation>Compruebe la dirección, o dé al servidor su propio host</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same address</source>
+        <translation>%1 y %2 tienen la misma dirección</translation>
+    </message>
+    <message>
+        <source>If they are two hosts, the nodes never reach one of them. Otherwise both stop together.</source>
+        <translation>Si son dos hosts, los nodos nunca llegan a uno de ellos. Si no, ambos se detienen juntos.</translation>
+    </message>
+    <message>
+        <source>Check the address of %1</source>
+        <translation>Compruebe la dirección de %1</translation>
+    </message>
+    <message>
+        <source>%1 has %2, and %3 has %4.</source>
+        <translation>%1 tiene %2, y %3 tiene %4.</translation>
+    </message>
+    <message>
+        <source>Check both values</source>
+        <translation>Compruebe ambos valores</translation>
+    </message>
+    <message>
+        <source>No event is received.</source>
+        <translation>No se recibe ningún evento.</translation>
+    </message>
+    <message>
+        <source>No event is stored or read.</source>
+        <translation>No se guarda ni se lee ningún evento.</translation>
+    </message>
+    <message>
+        <source>Searches do not work.</source>
+        <translation>Las búsquedas no funcionan.</translation>
+    </message>
+    <message>
+        <source>Searches can miss events, without an error.</source>
+        <translation>Las búsquedas pueden omitir eventos, sin error.</translation>
+    </message>
+    <message>
+        <source>Spark computes no summaries.</source>
+        <translation>Spark no calcula resúmenes.</translation>
+    </message>
+    <message>
+        <source>Nobody can open the dashboards.</source>
+        <translation>Nadie puede abrir los paneles.</translation>
+    </message>
+    <message>
+        <source>Nobody can sign in, and no node can start.</source>
+        <translation>Nadie puede iniciar sesión, y ningún nodo puede arrancar.</translation>
+    </message>
+    <message>
+        <source>No summary is stored or shown.</source>
+        <translation>No se guarda ni se muestra ningún resumen.</translation>
+    </message>
+    <message>
+        <source>Its databases are unavailable, and the nodes may fail to start.</source>
+        <translation>Sus bases de datos no están disponibles, y los nodos pueden no arrancar.</translation>
+    </message>
+    <message>
+        <source>HBase creates no table, and replaces no region server.</source>
+        <translation>HBase no crea tablas ni sustituye servidores de regiones.</translation>
+    </message>
+    <message>
+        <source>HDFS opens no file, which soon stops the event store and the index.</source>
+        <translation>HDFS no abre archivos, lo que pronto detiene el almacén de eventos y el índice.</translation>
+    </message>
+    <message>
+        <source>Changed artifacts are not distributed.</source>
+        <translation>Los artefactos modificados no se distribuyen.</translation>
+    </message>
+    <message>
+        <source>Any host</source>
+        <translation>Cualquier host</translation>
+    </message>
+    <message>
+        <source>Any other host</source>
+        <translation>Cualquier otro host</translation>
+    </message>
+    <message>
+        <source>Its peers take over. Some events can be lost, or be missing from searches.</source>
+        <translation>Los demás lo sustituyen. Algunos eventos pueden perderse o faltar en las búsquedas.</translation>
+    </message>
+    <message>
+        <source>The nodes keep their key</source>
+        <translation>Los nodos conservan su clave</translation>
+    </message>
+    <message>
+        <source>The plan does not show which key that is.</source>
+        <translation>El plan no muestra qué clave es.</translation>
+    </message>
+    <message>
+        <source>WSO2&apos;s published key</source>
+        <translation>Clave publicada de WSO2</translation>
+    </message>
+    <message>
+        <source>Anyone can pose as a node.</source>
+        <translation>Cualquiera puede hacerse pasar por un nodo.</translation>
+    </message>
+    <message>
+        <source>Create an own key</source>
+        <translation>Crear una clave propia</translation>
+    </message>
+    <message>
+        <source>Own key</source>
+        <translation>Clave propia</translation>
+    </message>
+    <message>
+        <source>Its expiry is not known without the keystore.</source>
+        <translation>Sin el keystore no se conoce su caducidad.</translation>
+    </message>
+    <message>
+        <source>It is still to be created, so its expiry is not known.</source>
+        <translation>Aún debe crearse, así que no se conoce su caducidad.</translation>
+    </message>
+    <message>
+        <source>Its certificate ends on %1.</source>
+        <translation>Su certificado caduca el %1.</translation>
+    </message>
+    <message>
+        <source>Renew the certificate</source>
+        <translation>Renovar el certificado</translation>
+    </message>
+    <message>
+        <source>Own administrator&apos;s password</source>
+        <translation>Contraseña de administrador propia</translation>
+    </message>
+    <message>
+        <source>The nodes keep their administrator&apos;s password</source>
+        <translation>Los nodos conservan su contraseña de administrador</translation>
+    </message>
+    <message>
+        <source>The plan does not show whether it is WSO2&apos;s.</source>
+        <translation>El plan no muestra si es la de WSO2.</translation>
+    </message>
+    <message>
+        <source>The administrator&apos;s password is &quot;admin&quot;</source>
+        <translation>La contraseña del administrador es «admin»</translation>
+    </message>
+    <message>
+        <source>Use an own password</source>
+        <translation>Usar una contraseña propia</translation>
+    </message>
+    <message>
+        <source>%1 is not encrypted</source>
+        <translation>%1 no está cifrado</translation>
+    </message>
+    <message>
+        <source>%1 may be unencrypted</source>
+        <translation>%1 puede no estar cifrado</translation>
+    </message>
+    <message>
+        <source>Enter an HTTPS URL</source>
+        <translation>Introducir una URL HTTPS</translation>
+    </message>
+    <message>
+        <source>Events are not encrypted</source>
+        <translation>Los eventos no están cifrados</translation>
+    </message>
+    <message>
+        <source>Only the publishers&apos; sign-in is.</source>
+        <translation>Solo se cifra el inicio de sesión de los publicadores.</translation>
+    </message>
+    <message>
+        <source>Unused ports are open</source>
+        <translation>Hay puertos sin uso abiertos</translation>
+    </message>
+    <message>
+        <source>A firewall must keep them closed.</source>
+        <translation>Un cortafuegos debe mantenerlos cerrados.</translation>
+    </message>
+    <message>
+        <source>Review the safe values</source>
+        <translation>Revisar los valores seguros</translation>
+    </message>
+    <message>
+        <source>Traffic among the nodes is not encrypted</source>
+        <translation>El tráfico entre los nodos no está cifrado</translation>
+    </message>
+    <message>
+        <source>The plan sets no cluster password.</source>
+        <translation>El plan no establece una contraseña del clúster.</translation>
+    </message>
+    <message>
+        <source>Zips and backups have those files too. The sender has the passwords in a keyring or a secrets file.</source>
+        <translation>Los zips y las copias de seguridad también tienen esos archivos. El remitente tiene las contraseñas en un llavero o un archivo de secretos.</translation>
+    </message>
+    <message>
+        <source>The nodes have Secure Vault</source>
+        <translation>Los nodos tienen Secure Vault</translation>
+    </message>
+    <message>
+        <source>A password that is not in it is plain text in their files.</source>
+        <translation>Una contraseña que no esté en él figura en texto claro en sus archivos.</translation>
+    </message>
+    <message>
+        <source>Passwords are plain text in the files of each node</source>
+        <translation>Las contraseñas están en texto claro en los archivos de cada nodo</translation>
+    </message>
+    <message>
+        <source>encrypted</source>
+        <translation>cifrado</translation>
+    </message>
+    <message>
+        <source>not encrypted</source>
+        <translation>sin cifrar</translation>
+    </message>
+    <message>
+        <source>to the dashboards through %1:%2</source>
+        <translation>a los paneles a través de %1:%2</translation>
+    </message>
+    <message>
+        <source>An arrow points from the side that connects.</source>
+        <translation>Una flecha parte del lado que se conecta.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 seem to have swapped a value</source>
+        <translation>%1 y %2 parecen tener un valor intercambiado</translation>
+    </message>
+    <message>
+        <source>Spark stops if all its masters happen to run here.</source>
+        <translation>Spark se detiene si todos sus maestros se ejecutan aquí.</translation>
+    </message>
+    <message>
+        <source>The plan lacks the hosts of some servers.</source>
+        <translation>Al plan le faltan los hosts de algunos servidores.</translation>
+    </message>
+    <message>
+        <source>The plan does not show whether the database hosts replicate.</source>
+        <translation>El plan no muestra si los hosts de la base de datos se replican.</translation>
+    </message>
+    <message>
+        <source>Its server or its driver decides that.</source>
+        <translation>Lo decide su servidor o su controlador.</translation>
+    </message>
+    <message>
+        <source>Hazelcast and Spark ask for a password, but the HA mode has none.</source>
+        <translation>Hazelcast y Spark piden una contraseña, pero el modo HA no tiene ninguna.</translation>
     </message>
 </context>
 <context>
@@ -15760,6 +16084,49 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     </message>
 </context>
 <context>
+    <name>das::ExportLinks</name>
+    <message>
+        <source>E&amp;xport drawing...</source>
+        <translation>E&amp;xportar diagrama...</translation>
+    </message>
+    <message>
+        <source>Export for review...</source>
+        <translation>Exportar para revisión...</translation>
+    </message>
+    <message>
+        <source>&amp;SVG, for web pages and editors...</source>
+        <translation>&amp;SVG, para páginas web y editores...</translation>
+    </message>
+    <message>
+        <source>&amp;PNG, for documents and mail...</source>
+        <translation>PNG, para documentos y &amp;correo...</translation>
+    </message>
+    <message>
+        <source>Made by %1 %2, %3</source>
+        <translation>Creado con %1 %2, %3</translation>
+    </message>
+    <message>
+        <source>Export for review</source>
+        <translation>Exportar para revisión</translation>
+    </message>
+    <message>
+        <source>Export drawing</source>
+        <translation>Exportar diagrama</translation>
+    </message>
+    <message>
+        <source>%1 file (*.%2)</source>
+        <translation>Archivo %1 (*.%2)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written</source>
+        <translation>No se puede escribir %1</translation>
+    </message>
+    <message>
+        <source>Exported as %1</source>
+        <translation>Exportado como %1</translation>
+    </message>
+</context>
+<context>
     <name>das::FieldIssue</name>
     <message>
         <source>Solved: %1</source>
@@ -16900,6 +17267,17 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     </message>
 </context>
 <context>
+    <name>das::NetworkPanel</name>
+    <message>
+        <source>If one host fails</source>
+        <translation>Si falla un host</translation>
+    </message>
+    <message>
+        <source>Protection</source>
+        <translation>Protección</translation>
+    </message>
+</context>
+<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -17279,15 +17657,15 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     </message>
     <message>
         <source>Use password</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar contraseña</translation>
     </message>
     <message>
         <source>The service that gets another password.</source>
-        <translation type="unfinished"></translation>
+        <translation>El servicio que recibe otra contraseña.</translation>
     </message>
     <message>
         <source>Do not change it on its server yet, or the running nodes lose events. The steps of the change say when.</source>
-        <translation type="unfinished"></translation>
+        <translation>No la cambie aún en su servidor, o los nodos en ejecución perderán eventos. Los pasos del cambio indican cuándo.</translation>
     </message>
 </context>
 <context>
@@ -17355,41 +17733,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
             <numerusform>Los nodos difieren de este plan en %n ajuste.</numerusform>
             <numerusform>Los nodos difieren de este plan en %n ajustes.</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>das::PlanDrawing</name>
-    <message>
-        <source>Made by %1 %2, %3</source>
-        <translation>Creado con %1 %2, %3</translation>
-    </message>
-    <message>
-        <source>Export drawing</source>
-        <translation>Exportar diagrama</translation>
-    </message>
-    <message>
-        <source>%1 file (*.%2)</source>
-        <translation>Archivo %1 (*.%2)</translation>
-    </message>
-    <message>
-        <source>Exported as %1</source>
-        <translation>Exportado como %1</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written</source>
-        <translation>No se puede escribir %1</translation>
-    </message>
-    <message>
-        <source>E&amp;xport drawing...</source>
-        <translation>E&amp;xportar diagrama...</translation>
-    </message>
-    <message>
-        <source>&amp;SVG, for web pages and editors...</source>
-        <translation>&amp;SVG, para páginas web y editores...</translation>
-    </message>
-    <message>
-        <source>&amp;PNG, for documents and mail...</source>
-        <translation>PNG, para documentos y &amp;correo...</translation>
     </message>
 </context>
 <context>
@@ -18020,6 +18363,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
             <numerusform>Falta %n elemento</numerusform>
             <numerusform>Faltan %n elementos</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Drawing of the network</source>
+        <translation>Dibujo de la red</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>Red</translation>
     </message>
 </context>
 <context>
@@ -19020,14 +19371,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <translation>Todos los nodos comparten un registro de gobernanza</translation>
     </message>
     <message>
-        <source>Binary events (TLS)</source>
-        <translation>Eventos binarios (TLS)</translation>
-    </message>
-    <message>
-        <source>Binary events (TLS), unused here</source>
-        <translation>Eventos binarios (TLS), sin uso aquí</translation>
-    </message>
-    <message>
         <source>Binary events</source>
         <translation>Eventos binarios</translation>
     </message>
@@ -19290,14 +19633,6 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     <message>
         <source>Thrift authentication, if enabled</source>
         <translation>Autenticación Thrift, si está habilitada</translation>
-    </message>
-    <message>
-        <source>Thrift events (TLS)</source>
-        <translation>Eventos Thrift (TLS)</translation>
-    </message>
-    <message>
-        <source>Thrift events (TLS), unused here</source>
-        <translation>Eventos Thrift (TLS), sin uso aquí</translation>
     </message>
     <message>
         <source>Thrift events</source>
@@ -19702,6 +20037,22 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     <message>
         <source>The page of Spark&apos;s master could end the application without a sign-in</source>
         <translation>La página del maestro de Spark podría terminar la aplicación sin inicio de sesión</translation>
+    </message>
+    <message>
+        <source>Binary sign-in (TLS)</source>
+        <translation>Inicio de sesión binario (TLS)</translation>
+    </message>
+    <message>
+        <source>Binary sign-in (TLS), unused here</source>
+        <translation>Inicio de sesión binario (TLS), sin uso aquí</translation>
+    </message>
+    <message>
+        <source>Thrift sign-in (TLS)</source>
+        <translation>Inicio de sesión Thrift (TLS)</translation>
+    </message>
+    <message>
+        <source>Thrift sign-in (TLS), unused here</source>
+        <translation>Inicio de sesión Thrift (TLS), sin uso aquí</translation>
     </message>
 </context>
 </TS>

@@ -3499,14 +3499,6 @@
         <translation>Arquivo JSON com as senhas, que só você pode ler</translation>
     </message>
     <message>
-        <source>Draws the cluster as an SVG file</source>
-        <translation>Desenha o cluster em um arquivo SVG</translation>
-    </message>
-    <message>
-        <source>The SVG file to create</source>
-        <translation>O arquivo SVG a ser criado</translation>
-    </message>
-    <message>
         <source>Shows every line that will change, as a unified diff</source>
         <translation>Mostra cada linha que será alterada, como diff unificado</translation>
     </message>
@@ -11032,10 +11024,6 @@
         <translation>O DAS Setup passa apenas caracteres conhecidos para ssh e sudo.</translation>
     </message>
     <message>
-        <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
-        <translation>--out: este comando não pode criar um arquivo .%1. Use um nome que termine em .svg. A janela também pode exportar PNG</translation>
-    </message>
-    <message>
         <source>DAS Setup does not check the tables and privileges on %1</source>
         <translation>O DAS Setup não verifica as tabelas nem os privilégios no %1</translation>
     </message>
@@ -14200,47 +14188,383 @@
     </message>
     <message>
         <source>Until you answer, the script is on this computer: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Até você responder, o script fica neste computador: %1</translation>
     </message>
     <message>
         <source>waits for the copy</source>
-        <translation type="unfinished"></translation>
+        <translation>aguarda a cópia</translation>
     </message>
     <message>
         <source>The data was not copied</source>
-        <translation type="unfinished"></translation>
+        <translation>Os dados não foram copiados</translation>
     </message>
     <message>
         <source>Are the publishers paused?</source>
-        <translation type="unfinished"></translation>
+        <translation>Os publicadores estão pausados?</translation>
     </message>
     <message>
         <source>Before you confirm. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Antes de confirmar. %1</translation>
     </message>
     <message>
         <source>In the pause. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Durante a pausa. %1</translation>
     </message>
     <message>
         <source>The publishers are paused.</source>
-        <translation type="unfinished"></translation>
+        <translation>Os publicadores estão pausados.</translation>
     </message>
     <message>
         <source>A server that has run gets other databases, and shows only the events, users and dashboards that are copied there. The section &quot;Move a database&quot; of the guide has the steps.</source>
-        <translation type="unfinished"></translation>
+        <translation>Um servidor que já foi executado recebe outros bancos de dados, e mostra apenas os eventos, usuários e dashboards copiados para lá. A seção &quot;Move a database&quot; do guia tem os passos.</translation>
     </message>
     <message>
         <source>Switch to the other databases?</source>
-        <translation type="unfinished"></translation>
+        <translation>Mudar para os outros bancos de dados?</translation>
     </message>
     <message>
         <source>Switch to the other databases</source>
-        <translation type="unfinished"></translation>
+        <translation>Mudar para os outros bancos de dados</translation>
     </message>
     <message>
         <source>Gets the new password later</source>
-        <translation type="unfinished"></translation>
+        <translation>Nova senha pendente</translation>
+    </message>
+    <message>
+        <source>--view: use roles or network</source>
+        <translation>--view: use roles ou network</translation>
+    </message>
+    <message>
+        <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg or .html. The window can export PNG too</source>
+        <translation>--out: este comando não pode criar um arquivo .%1. Use um nome que termine em .svg ou .html. A janela também exporta PNG</translation>
+    </message>
+    <message>
+        <source>--previous: use a name that ends in .html for --out. Only that page shows a change</source>
+        <translation>--previous: use em --out um nome que termine em .html. Só essa página mostra uma alteração</translation>
+    </message>
+    <message>
+        <source>Draws the cluster as an SVG file, or exports a page for a review</source>
+        <translation>Desenha o cluster como arquivo SVG, ou exporta uma página para revisão</translation>
+    </message>
+    <message>
+        <source>The page has both drawings, the connections, the failures of hosts, the protection, the open issues and the change. It needs no password, pack or key, and contains none.</source>
+        <translation>A página tem os dois desenhos, as conexões, as falhas de hosts, a proteção, os problemas em aberto e a alteração. Não precisa de senha, pacote ou chave, nem os contém.</translation>
+    </message>
+    <message>
+        <source>The file to create, whose name ends in .svg or .html</source>
+        <translation>O arquivo a criar, cujo nome termina em .svg ou .html</translation>
+    </message>
+    <message>
+        <source>The drawing in an SVG file: roles or network</source>
+        <translation>O desenho de um arquivo SVG: roles ou network</translation>
+    </message>
+    <message>
+        <source>Any zip of the last set, so that the page shows the change</source>
+        <translation>Qualquer zip do último conjunto, para que a página mostre a alteração</translation>
+    </message>
+    <message>
+        <source>Other addresses</source>
+        <translation>Outros endereços</translation>
+    </message>
+    <message>
+        <source>Hosts: %1</source>
+        <translation>Hosts: %1</translation>
+    </message>
+    <message>
+        <source>to all nodes</source>
+        <translation>para todos os nós</translation>
+    </message>
+    <message>
+        <source>to the receivers</source>
+        <translation>para os receptores</translation>
+    </message>
+    <message>
+        <source>Among the nodes, not encrypted</source>
+        <translation>Entre os nós, sem criptografia</translation>
+    </message>
+    <message>
+        <source>Keep closed</source>
+        <translation>Manter fechadas</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>desconhecido</translation>
+    </message>
+    <message>
+        <source>encryption not known</source>
+        <translation>criptografia desconhecida</translation>
+    </message>
+    <message>
+        <source>All nodes run on %1</source>
+        <translation>Todos os nós são executados em %1</translation>
+    </message>
+    <message>
+        <source>That suits a trial. The whole cluster stops with this host.</source>
+        <translation>Isso serve para um teste. O cluster inteiro para com este host.</translation>
+    </message>
+    <message>
+        <source>For production, give each node its own host</source>
+        <translation>Para produção, dê a cada nó seu próprio host</translation>
+    </message>
+    <message>
+        <source>%1 share one host</source>
+        <translation>%1 compartilham um host</translation>
+    </message>
+    <message>
+        <source>No other node has their role, so none can take over if %1 fails.</source>
+        <translation>Nenhum outro nó tem o papel deles, então nenhum pode assumir se %1 falhar.</translation>
+    </message>
+    <message>
+        <source>Give %1 another host</source>
+        <translation>Dê a %1 outro host</translation>
+    </message>
+    <message>
+        <source>%1 is on the host of %2</source>
+        <translation>%1 está no host de %2</translation>
+    </message>
+    <message>
+        <source>If %1 fails, the other nodes lose this server too.</source>
+        <translation>Se %1 falhar, os outros nós também perdem este servidor.</translation>
+    </message>
+    <message>
+        <source>Check the address, or give the server its own host</source>
+        <translation>Verifique o endereço, ou dê ao servidor seu próprio host</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same address</source>
+        <translation>%1 e %2 têm o mesmo endereço</translation>
+    </message>
+    <message>
+        <source>If they are two hosts, the nodes never reach one of them. Otherwise both stop together.</source>
+        <translation>Se forem dois hosts, os nós nunca alcançam um deles. Caso contrário, ambos param juntos.</translation>
+    </message>
+    <message>
+        <source>Check the address of %1</source>
+        <translation>Verifique o endereço de %1</translation>
+    </message>
+    <message>
+        <source>%1 has %2, and %3 has %4.</source>
+        <translation>%1 tem %2, e %3 tem %4.</translation>
+    </message>
+    <message>
+        <source>Check both values</source>
+        <translation>Verifique os dois valores</translation>
+    </message>
+    <message>
+        <source>No event is received.</source>
+        <translation>Nenhum evento é recebido.</translation>
+    </message>
+    <message>
+        <source>No event is stored or read.</source>
+        <translation>Nenhum evento é armazenado ou lido.</translation>
+    </message>
+    <message>
+        <source>Searches do not work.</source>
+        <translation>As buscas não funcionam.</translation>
+    </message>
+    <message>
+        <source>Searches can miss events, without an error.</source>
+        <translation>As buscas podem omitir eventos, sem erro.</translation>
+    </message>
+    <message>
+        <source>Spark computes no summaries.</source>
+        <translation>O Spark não calcula resumos.</translation>
+    </message>
+    <message>
+        <source>Nobody can open the dashboards.</source>
+        <translation>Ninguém consegue abrir os dashboards.</translation>
+    </message>
+    <message>
+        <source>Nobody can sign in, and no node can start.</source>
+        <translation>Ninguém consegue entrar, e nenhum nó consegue iniciar.</translation>
+    </message>
+    <message>
+        <source>No summary is stored or shown.</source>
+        <translation>Nenhum resumo é armazenado ou exibido.</translation>
+    </message>
+    <message>
+        <source>Its databases are unavailable, and the nodes may fail to start.</source>
+        <translation>Seus bancos de dados ficam indisponíveis, e os nós podem não iniciar.</translation>
+    </message>
+    <message>
+        <source>HBase creates no table, and replaces no region server.</source>
+        <translation>O HBase não cria tabelas nem substitui servidores de região.</translation>
+    </message>
+    <message>
+        <source>HDFS opens no file, which soon stops the event store and the index.</source>
+        <translation>O HDFS não abre arquivos, o que logo para o armazenamento de eventos e o índice.</translation>
+    </message>
+    <message>
+        <source>Changed artifacts are not distributed.</source>
+        <translation>Os artefatos alterados não são distribuídos.</translation>
+    </message>
+    <message>
+        <source>Any host</source>
+        <translation>Qualquer host</translation>
+    </message>
+    <message>
+        <source>Any other host</source>
+        <translation>Qualquer outro host</translation>
+    </message>
+    <message>
+        <source>Its peers take over. Some events can be lost, or be missing from searches.</source>
+        <translation>Os demais assumem. Alguns eventos podem se perder ou faltar nas buscas.</translation>
+    </message>
+    <message>
+        <source>The nodes keep their key</source>
+        <translation>Os nós mantêm sua chave</translation>
+    </message>
+    <message>
+        <source>The plan does not show which key that is.</source>
+        <translation>O plano não mostra qual é essa chave.</translation>
+    </message>
+    <message>
+        <source>WSO2&apos;s published key</source>
+        <translation>Chave publicada da WSO2</translation>
+    </message>
+    <message>
+        <source>Anyone can pose as a node.</source>
+        <translation>Qualquer um pode se passar por um nó.</translation>
+    </message>
+    <message>
+        <source>Create an own key</source>
+        <translation>Criar uma chave própria</translation>
+    </message>
+    <message>
+        <source>Own key</source>
+        <translation>Chave própria</translation>
+    </message>
+    <message>
+        <source>Its expiry is not known without the keystore.</source>
+        <translation>Sem o keystore, a validade é desconhecida.</translation>
+    </message>
+    <message>
+        <source>It is still to be created, so its expiry is not known.</source>
+        <translation>Ela ainda será criada, então a validade é desconhecida.</translation>
+    </message>
+    <message>
+        <source>Its certificate ends on %1.</source>
+        <translation>Seu certificado expira em %1.</translation>
+    </message>
+    <message>
+        <source>Renew the certificate</source>
+        <translation>Renovar o certificado</translation>
+    </message>
+    <message>
+        <source>Own administrator&apos;s password</source>
+        <translation>Senha de administrador própria</translation>
+    </message>
+    <message>
+        <source>The nodes keep their administrator&apos;s password</source>
+        <translation>Os nós mantêm sua senha de administrador</translation>
+    </message>
+    <message>
+        <source>The plan does not show whether it is WSO2&apos;s.</source>
+        <translation>O plano não mostra se é a da WSO2.</translation>
+    </message>
+    <message>
+        <source>The administrator&apos;s password is &quot;admin&quot;</source>
+        <translation>A senha do administrador é &quot;admin&quot;</translation>
+    </message>
+    <message>
+        <source>Use an own password</source>
+        <translation>Usar uma senha própria</translation>
+    </message>
+    <message>
+        <source>%1 is not encrypted</source>
+        <translation>%1 não é criptografado</translation>
+    </message>
+    <message>
+        <source>%1 may be unencrypted</source>
+        <translation>%1 pode não ser criptografado</translation>
+    </message>
+    <message>
+        <source>Enter an HTTPS URL</source>
+        <translation>Informar uma URL HTTPS</translation>
+    </message>
+    <message>
+        <source>Events are not encrypted</source>
+        <translation>Os eventos não são criptografados</translation>
+    </message>
+    <message>
+        <source>Only the publishers&apos; sign-in is.</source>
+        <translation>Só o login dos publicadores é criptografado.</translation>
+    </message>
+    <message>
+        <source>Unused ports are open</source>
+        <translation>Há portas sem uso abertas</translation>
+    </message>
+    <message>
+        <source>A firewall must keep them closed.</source>
+        <translation>Um firewall deve mantê-las fechadas.</translation>
+    </message>
+    <message>
+        <source>Review the safe values</source>
+        <translation>Revisar os valores seguros</translation>
+    </message>
+    <message>
+        <source>Traffic among the nodes is not encrypted</source>
+        <translation>O tráfego entre os nós não é criptografado</translation>
+    </message>
+    <message>
+        <source>The plan sets no cluster password.</source>
+        <translation>O plano não define uma senha do cluster.</translation>
+    </message>
+    <message>
+        <source>Zips and backups have those files too. The sender has the passwords in a keyring or a secrets file.</source>
+        <translation>Os zips e os backups também têm esses arquivos. O remetente tem as senhas em um chaveiro ou arquivo de segredos.</translation>
+    </message>
+    <message>
+        <source>The nodes have Secure Vault</source>
+        <translation>Os nós têm Secure Vault</translation>
+    </message>
+    <message>
+        <source>A password that is not in it is plain text in their files.</source>
+        <translation>Uma senha que não esteja nele fica em texto claro nos arquivos.</translation>
+    </message>
+    <message>
+        <source>Passwords are plain text in the files of each node</source>
+        <translation>As senhas ficam em texto claro nos arquivos de cada nó</translation>
+    </message>
+    <message>
+        <source>encrypted</source>
+        <translation>criptografado</translation>
+    </message>
+    <message>
+        <source>not encrypted</source>
+        <translation>sem criptografia</translation>
+    </message>
+    <message>
+        <source>to the dashboards through %1:%2</source>
+        <translation>para os dashboards através de %1:%2</translation>
+    </message>
+    <message>
+        <source>An arrow points from the side that connects.</source>
+        <translation>Uma seta parte do lado que se conecta.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 seem to have swapped a value</source>
+        <translation>%1 e %2 parecem ter um valor trocado</translation>
+    </message>
+    <message>
+        <source>Spark stops if all its masters happen to run here.</source>
+        <translation>O Spark para se todos os seus mestres estiverem aqui.</translation>
+    </message>
+    <message>
+        <source>The plan lacks the hosts of some servers.</source>
+        <translation>Faltam no plano os hosts de alguns servidores.</translation>
+    </message>
+    <message>
+        <source>The plan does not show whether the database hosts replicate.</source>
+        <translation>O plano não mostra se os hosts do banco de dados se replicam.</translation>
+    </message>
+    <message>
+        <source>Its server or its driver decides that.</source>
+        <translation>Isso depende do servidor ou do driver.</translation>
+    </message>
+    <message>
+        <source>Hazelcast and Spark ask for a password, but the HA mode has none.</source>
+        <translation>O Hazelcast e o Spark pedem uma senha, mas o modo HA não tem nenhuma.</translation>
     </message>
 </context>
 <context>
@@ -15760,6 +16084,49 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
 </context>
 <context>
+    <name>das::ExportLinks</name>
+    <message>
+        <source>E&amp;xport drawing...</source>
+        <translation>E&amp;xportar diagrama...</translation>
+    </message>
+    <message>
+        <source>Export for review...</source>
+        <translation>Exportar para revisão...</translation>
+    </message>
+    <message>
+        <source>&amp;SVG, for web pages and editors...</source>
+        <translation>&amp;SVG, para páginas web e editores...</translation>
+    </message>
+    <message>
+        <source>&amp;PNG, for documents and mail...</source>
+        <translation>&amp;PNG, para documentos e e-mail...</translation>
+    </message>
+    <message>
+        <source>Made by %1 %2, %3</source>
+        <translation>Gerado pelo %1 %2, %3</translation>
+    </message>
+    <message>
+        <source>Export for review</source>
+        <translation>Exportar para revisão</translation>
+    </message>
+    <message>
+        <source>Export drawing</source>
+        <translation>Exportar diagrama</translation>
+    </message>
+    <message>
+        <source>%1 file (*.%2)</source>
+        <translation>Arquivo %1 (*.%2)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written</source>
+        <translation>Não é possível gravar %1</translation>
+    </message>
+    <message>
+        <source>Exported as %1</source>
+        <translation>Exportado como %1</translation>
+    </message>
+</context>
+<context>
     <name>das::FieldIssue</name>
     <message>
         <source>Solved: %1</source>
@@ -16900,6 +17267,17 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
 </context>
 <context>
+    <name>das::NetworkPanel</name>
+    <message>
+        <source>If one host fails</source>
+        <translation>Se um host falhar</translation>
+    </message>
+    <message>
+        <source>Protection</source>
+        <translation>Proteção</translation>
+    </message>
+</context>
+<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -17279,15 +17657,15 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     </message>
     <message>
         <source>Use password</source>
-        <translation type="unfinished"></translation>
+        <translation>Usar senha</translation>
     </message>
     <message>
         <source>The service that gets another password.</source>
-        <translation type="unfinished"></translation>
+        <translation>O serviço que recebe outra senha.</translation>
     </message>
     <message>
         <source>Do not change it on its server yet, or the running nodes lose events. The steps of the change say when.</source>
-        <translation type="unfinished"></translation>
+        <translation>Não a altere ainda no servidor, ou os nós em execução perdem eventos. Os passos da alteração dizem quando.</translation>
     </message>
 </context>
 <context>
@@ -17355,41 +17733,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
             <numerusform>Os nós diferem deste plano em %n configuração.</numerusform>
             <numerusform>Os nós diferem deste plano em %n configurações.</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>das::PlanDrawing</name>
-    <message>
-        <source>Made by %1 %2, %3</source>
-        <translation>Gerado pelo %1 %2, %3</translation>
-    </message>
-    <message>
-        <source>Export drawing</source>
-        <translation>Exportar diagrama</translation>
-    </message>
-    <message>
-        <source>%1 file (*.%2)</source>
-        <translation>Arquivo %1 (*.%2)</translation>
-    </message>
-    <message>
-        <source>Exported as %1</source>
-        <translation>Exportado como %1</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written</source>
-        <translation>Não é possível gravar %1</translation>
-    </message>
-    <message>
-        <source>E&amp;xport drawing...</source>
-        <translation>E&amp;xportar diagrama...</translation>
-    </message>
-    <message>
-        <source>&amp;SVG, for web pages and editors...</source>
-        <translation>&amp;SVG, para páginas web e editores...</translation>
-    </message>
-    <message>
-        <source>&amp;PNG, for documents and mail...</source>
-        <translation>&amp;PNG, para documentos e e-mail...</translation>
     </message>
 </context>
 <context>
@@ -18020,6 +18363,14 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
             <numerusform>Falta %n item</numerusform>
             <numerusform>Faltam %n itens</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Drawing of the network</source>
+        <translation>Desenho da rede</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>Rede</translation>
     </message>
 </context>
 <context>
@@ -19020,14 +19371,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <translation>Todos os nós compartilham um registro de governança</translation>
     </message>
     <message>
-        <source>Binary events (TLS)</source>
-        <translation>Eventos binários (TLS)</translation>
-    </message>
-    <message>
-        <source>Binary events (TLS), unused here</source>
-        <translation>Eventos binários (TLS), sem uso aqui</translation>
-    </message>
-    <message>
         <source>Binary events</source>
         <translation>Eventos binários</translation>
     </message>
@@ -19290,14 +19633,6 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Thrift authentication, if enabled</source>
         <translation>Autenticação Thrift, se ativada</translation>
-    </message>
-    <message>
-        <source>Thrift events (TLS)</source>
-        <translation>Eventos Thrift (TLS)</translation>
-    </message>
-    <message>
-        <source>Thrift events (TLS), unused here</source>
-        <translation>Eventos Thrift (TLS), sem uso aqui</translation>
     </message>
     <message>
         <source>Thrift events</source>
@@ -19702,6 +20037,22 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>The page of Spark&apos;s master could end the application without a sign-in</source>
         <translation>A página do master do Spark poderia encerrar a aplicação sem login</translation>
+    </message>
+    <message>
+        <source>Binary sign-in (TLS)</source>
+        <translation>Login binário (TLS)</translation>
+    </message>
+    <message>
+        <source>Binary sign-in (TLS), unused here</source>
+        <translation>Login binário (TLS), sem uso aqui</translation>
+    </message>
+    <message>
+        <source>Thrift sign-in (TLS)</source>
+        <translation>Login Thrift (TLS)</translation>
+    </message>
+    <message>
+        <source>Thrift sign-in (TLS), unused here</source>
+        <translation>Login Thrift (TLS), sem uso aqui</translation>
     </message>
 </context>
 </TS>

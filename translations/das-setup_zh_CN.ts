@@ -3498,14 +3498,6 @@
         <translation>包含密码的 JSON 文件，须仅您本人可读</translation>
     </message>
     <message>
-        <source>Draws the cluster as an SVG file</source>
-        <translation>将集群绘制为 SVG 文件</translation>
-    </message>
-    <message>
-        <source>The SVG file to create</source>
-        <translation>要创建的 SVG 文件</translation>
-    </message>
-    <message>
         <source>Shows every line that will change, as a unified diff</source>
         <translation>以统一 diff 格式显示将更改的每一行</translation>
     </message>
@@ -10996,10 +10988,6 @@
         <translation>DAS Setup 只向 ssh 和 sudo 传递已知字符。</translation>
     </message>
     <message>
-        <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg. The window can export PNG too</source>
-        <translation>--out：此命令无法创建 .%1 文件。请使用以 .svg 结尾的名称。窗口还可以导出 PNG</translation>
-    </message>
-    <message>
         <source>DAS Setup does not check the tables and privileges on %1</source>
         <translation>DAS Setup 不检查 %1 上的表和权限</translation>
     </message>
@@ -14148,47 +14136,383 @@
     </message>
     <message>
         <source>Until you answer, the script is on this computer: %1</source>
-        <translation type="unfinished"></translation>
+        <translation>在您回答之前，脚本位于本机：%1</translation>
     </message>
     <message>
         <source>waits for the copy</source>
-        <translation type="unfinished"></translation>
+        <translation>正在等待复制</translation>
     </message>
     <message>
         <source>The data was not copied</source>
-        <translation type="unfinished"></translation>
+        <translation>数据未复制</translation>
     </message>
     <message>
         <source>Are the publishers paused?</source>
-        <translation type="unfinished"></translation>
+        <translation>发布端是否已暂停？</translation>
     </message>
     <message>
         <source>Before you confirm. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>确认之前。%1</translation>
     </message>
     <message>
         <source>In the pause. %1</source>
-        <translation type="unfinished"></translation>
+        <translation>暂停期间。%1</translation>
     </message>
     <message>
         <source>The publishers are paused.</source>
-        <translation type="unfinished"></translation>
+        <translation>发布端已暂停。</translation>
     </message>
     <message>
         <source>A server that has run gets other databases, and shows only the events, users and dashboards that are copied there. The section &quot;Move a database&quot; of the guide has the steps.</source>
-        <translation type="unfinished"></translation>
+        <translation>已运行过的服务器将改用其他数据库，并且只显示复制过去的事件、用户和仪表板。步骤见指南的“Move a database”一节。</translation>
     </message>
     <message>
         <source>Switch to the other databases?</source>
-        <translation type="unfinished"></translation>
+        <translation>改用其他数据库吗？</translation>
     </message>
     <message>
         <source>Switch to the other databases</source>
-        <translation type="unfinished"></translation>
+        <translation>改用其他数据库</translation>
     </message>
     <message>
         <source>Gets the new password later</source>
-        <translation type="unfinished"></translation>
+        <translation>稍后获得新密码</translation>
+    </message>
+    <message>
+        <source>--view: use roles or network</source>
+        <translation>--view：请使用 roles 或 network</translation>
+    </message>
+    <message>
+        <source>--out: this command cannot create a .%1 file. Use a name that ends in .svg or .html. The window can export PNG too</source>
+        <translation>--out：此命令无法创建 .%1 文件。请使用以 .svg 或 .html 结尾的名称。窗口还可以导出 PNG</translation>
+    </message>
+    <message>
+        <source>--previous: use a name that ends in .html for --out. Only that page shows a change</source>
+        <translation>--previous：--out 的名称须以 .html 结尾。只有该页面会显示变更</translation>
+    </message>
+    <message>
+        <source>Draws the cluster as an SVG file, or exports a page for a review</source>
+        <translation>将集群绘制为 SVG 文件，或导出供评审的页面</translation>
+    </message>
+    <message>
+        <source>The page has both drawings, the connections, the failures of hosts, the protection, the open issues and the change. It needs no password, pack or key, and contains none.</source>
+        <translation>该页面包含两幅图、连接、主机故障、防护、未解决的问题和变更。它不需要也不包含密码、产品包或密钥。</translation>
+    </message>
+    <message>
+        <source>The file to create, whose name ends in .svg or .html</source>
+        <translation>要创建的文件，名称以 .svg 或 .html 结尾</translation>
+    </message>
+    <message>
+        <source>The drawing in an SVG file: roles or network</source>
+        <translation>SVG 文件中的图：roles 或 network</translation>
+    </message>
+    <message>
+        <source>Any zip of the last set, so that the page shows the change</source>
+        <translation>上一组中的任一 zip，用于在页面中显示变更</translation>
+    </message>
+    <message>
+        <source>Other addresses</source>
+        <translation>其他地址</translation>
+    </message>
+    <message>
+        <source>Hosts: %1</source>
+        <translation>主机：%1</translation>
+    </message>
+    <message>
+        <source>to all nodes</source>
+        <translation>到所有节点</translation>
+    </message>
+    <message>
+        <source>to the receivers</source>
+        <translation>到接收器</translation>
+    </message>
+    <message>
+        <source>Among the nodes, not encrypted</source>
+        <translation>节点之间，未加密</translation>
+    </message>
+    <message>
+        <source>Keep closed</source>
+        <translation>保持关闭</translation>
+    </message>
+    <message>
+        <source>not known</source>
+        <translation>未知</translation>
+    </message>
+    <message>
+        <source>encryption not known</source>
+        <translation>加密情况未知</translation>
+    </message>
+    <message>
+        <source>All nodes run on %1</source>
+        <translation>所有节点都运行在 %1 上</translation>
+    </message>
+    <message>
+        <source>That suits a trial. The whole cluster stops with this host.</source>
+        <translation>这适合试用。该主机停止时整个集群都会停止。</translation>
+    </message>
+    <message>
+        <source>For production, give each node its own host</source>
+        <translation>用于生产时，请为每个节点分配单独的主机</translation>
+    </message>
+    <message>
+        <source>%1 share one host</source>
+        <translation>%1 共用一台主机</translation>
+    </message>
+    <message>
+        <source>No other node has their role, so none can take over if %1 fails.</source>
+        <translation>没有其他节点具有该角色，因此 %1 发生故障时无人接替。</translation>
+    </message>
+    <message>
+        <source>Give %1 another host</source>
+        <translation>为 %1 分配另一台主机</translation>
+    </message>
+    <message>
+        <source>%1 is on the host of %2</source>
+        <translation>%1 位于 %2 的主机上</translation>
+    </message>
+    <message>
+        <source>If %1 fails, the other nodes lose this server too.</source>
+        <translation>如果 %1 发生故障，其他节点也会失去此服务器。</translation>
+    </message>
+    <message>
+        <source>Check the address, or give the server its own host</source>
+        <translation>请检查地址，或为该服务器分配单独的主机</translation>
+    </message>
+    <message>
+        <source>%1 and %2 have the same address</source>
+        <translation>%1 和 %2 的地址相同</translation>
+    </message>
+    <message>
+        <source>If they are two hosts, the nodes never reach one of them. Otherwise both stop together.</source>
+        <translation>如果是两台主机，节点永远无法访问其中一台。否则两者会同时停止。</translation>
+    </message>
+    <message>
+        <source>Check the address of %1</source>
+        <translation>请检查 %1 的地址</translation>
+    </message>
+    <message>
+        <source>%1 has %2, and %3 has %4.</source>
+        <translation>%1 为 %2，%3 为 %4。</translation>
+    </message>
+    <message>
+        <source>Check both values</source>
+        <translation>请检查这两个值</translation>
+    </message>
+    <message>
+        <source>No event is received.</source>
+        <translation>无法接收事件。</translation>
+    </message>
+    <message>
+        <source>No event is stored or read.</source>
+        <translation>无法存储或读取事件。</translation>
+    </message>
+    <message>
+        <source>Searches do not work.</source>
+        <translation>搜索不可用。</translation>
+    </message>
+    <message>
+        <source>Searches can miss events, without an error.</source>
+        <translation>搜索可能遗漏事件，且不报错。</translation>
+    </message>
+    <message>
+        <source>Spark computes no summaries.</source>
+        <translation>Spark 不再计算汇总。</translation>
+    </message>
+    <message>
+        <source>Nobody can open the dashboards.</source>
+        <translation>无法打开仪表板。</translation>
+    </message>
+    <message>
+        <source>Nobody can sign in, and no node can start.</source>
+        <translation>无法登录，节点也无法启动。</translation>
+    </message>
+    <message>
+        <source>No summary is stored or shown.</source>
+        <translation>无法存储或显示汇总。</translation>
+    </message>
+    <message>
+        <source>Its databases are unavailable, and the nodes may fail to start.</source>
+        <translation>其数据库不可用，节点可能无法启动。</translation>
+    </message>
+    <message>
+        <source>HBase creates no table, and replaces no region server.</source>
+        <translation>HBase 无法建表，也无法替换区域服务器。</translation>
+    </message>
+    <message>
+        <source>HDFS opens no file, which soon stops the event store and the index.</source>
+        <translation>HDFS 无法打开文件，事件存储和索引很快会停止。</translation>
+    </message>
+    <message>
+        <source>Changed artifacts are not distributed.</source>
+        <translation>更改的构件不会被分发。</translation>
+    </message>
+    <message>
+        <source>Any host</source>
+        <translation>任一主机</translation>
+    </message>
+    <message>
+        <source>Any other host</source>
+        <translation>任一其他主机</translation>
+    </message>
+    <message>
+        <source>Its peers take over. Some events can be lost, or be missing from searches.</source>
+        <translation>由其他主机接替。部分事件可能丢失或搜索不到。</translation>
+    </message>
+    <message>
+        <source>The nodes keep their key</source>
+        <translation>节点保留其密钥</translation>
+    </message>
+    <message>
+        <source>The plan does not show which key that is.</source>
+        <translation>方案未显示是哪个密钥。</translation>
+    </message>
+    <message>
+        <source>WSO2&apos;s published key</source>
+        <translation>WSO2 公开的密钥</translation>
+    </message>
+    <message>
+        <source>Anyone can pose as a node.</source>
+        <translation>任何人都能冒充节点。</translation>
+    </message>
+    <message>
+        <source>Create an own key</source>
+        <translation>创建自有密钥</translation>
+    </message>
+    <message>
+        <source>Own key</source>
+        <translation>自有密钥</translation>
+    </message>
+    <message>
+        <source>Its expiry is not known without the keystore.</source>
+        <translation>没有密钥库，无法得知其到期时间。</translation>
+    </message>
+    <message>
+        <source>It is still to be created, so its expiry is not known.</source>
+        <translation>尚未创建，因此到期时间未知。</translation>
+    </message>
+    <message>
+        <source>Its certificate ends on %1.</source>
+        <translation>其证书于 %1 到期。</translation>
+    </message>
+    <message>
+        <source>Renew the certificate</source>
+        <translation>续期证书</translation>
+    </message>
+    <message>
+        <source>Own administrator&apos;s password</source>
+        <translation>自有管理员密码</translation>
+    </message>
+    <message>
+        <source>The nodes keep their administrator&apos;s password</source>
+        <translation>节点保留其管理员密码</translation>
+    </message>
+    <message>
+        <source>The plan does not show whether it is WSO2&apos;s.</source>
+        <translation>方案未显示它是否为 WSO2 的默认密码。</translation>
+    </message>
+    <message>
+        <source>The administrator&apos;s password is &quot;admin&quot;</source>
+        <translation>管理员密码是“admin”</translation>
+    </message>
+    <message>
+        <source>Use an own password</source>
+        <translation>使用自有密码</translation>
+    </message>
+    <message>
+        <source>%1 is not encrypted</source>
+        <translation>%1 未加密</translation>
+    </message>
+    <message>
+        <source>%1 may be unencrypted</source>
+        <translation>%1 可能未加密</translation>
+    </message>
+    <message>
+        <source>Enter an HTTPS URL</source>
+        <translation>输入 HTTPS URL</translation>
+    </message>
+    <message>
+        <source>Events are not encrypted</source>
+        <translation>事件未加密</translation>
+    </message>
+    <message>
+        <source>Only the publishers&apos; sign-in is.</source>
+        <translation>只有发布端的登录是加密的。</translation>
+    </message>
+    <message>
+        <source>Unused ports are open</source>
+        <translation>未使用的端口处于开放状态</translation>
+    </message>
+    <message>
+        <source>A firewall must keep them closed.</source>
+        <translation>必须由防火墙将其关闭。</translation>
+    </message>
+    <message>
+        <source>Review the safe values</source>
+        <translation>查看安全值</translation>
+    </message>
+    <message>
+        <source>Traffic among the nodes is not encrypted</source>
+        <translation>节点之间的流量未加密</translation>
+    </message>
+    <message>
+        <source>The plan sets no cluster password.</source>
+        <translation>方案未设置集群密码。</translation>
+    </message>
+    <message>
+        <source>Zips and backups have those files too. The sender has the passwords in a keyring or a secrets file.</source>
+        <translation>zip 和备份中也有这些文件。发送者的密码保存在密钥环或密码文件中。</translation>
+    </message>
+    <message>
+        <source>The nodes have Secure Vault</source>
+        <translation>节点使用 Secure Vault</translation>
+    </message>
+    <message>
+        <source>A password that is not in it is plain text in their files.</source>
+        <translation>不在其中的密码以明文保存在节点的文件中。</translation>
+    </message>
+    <message>
+        <source>Passwords are plain text in the files of each node</source>
+        <translation>密码以明文保存在每个节点的文件中</translation>
+    </message>
+    <message>
+        <source>encrypted</source>
+        <translation>已加密</translation>
+    </message>
+    <message>
+        <source>not encrypted</source>
+        <translation>未加密</translation>
+    </message>
+    <message>
+        <source>to the dashboards through %1:%2</source>
+        <translation>经由 %1:%2 到仪表板</translation>
+    </message>
+    <message>
+        <source>An arrow points from the side that connects.</source>
+        <translation>箭头从发起连接的一方指出。</translation>
+    </message>
+    <message>
+        <source>%1 and %2 seem to have swapped a value</source>
+        <translation>%1 和 %2 的某个值似乎填反了</translation>
+    </message>
+    <message>
+        <source>Spark stops if all its masters happen to run here.</source>
+        <translation>如果 Spark 的所有主节点恰好都在此处，Spark 将停止。</translation>
+    </message>
+    <message>
+        <source>The plan lacks the hosts of some servers.</source>
+        <translation>方案中缺少部分服务器的主机。</translation>
+    </message>
+    <message>
+        <source>The plan does not show whether the database hosts replicate.</source>
+        <translation>方案未显示数据库主机之间是否复制。</translation>
+    </message>
+    <message>
+        <source>Its server or its driver decides that.</source>
+        <translation>这取决于其服务器或驱动程序。</translation>
+    </message>
+    <message>
+        <source>Hazelcast and Spark ask for a password, but the HA mode has none.</source>
+        <translation>Hazelcast 和 Spark 需要密码，但 HA 模式没有密码。</translation>
     </message>
 </context>
 <context>
@@ -15684,6 +16008,49 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
+    <name>das::ExportLinks</name>
+    <message>
+        <source>E&amp;xport drawing...</source>
+        <translation>导出拓扑图(&amp;X)...</translation>
+    </message>
+    <message>
+        <source>Export for review...</source>
+        <translation>导出供评审...</translation>
+    </message>
+    <message>
+        <source>&amp;SVG, for web pages and editors...</source>
+        <translation>SVG，用于网页和编辑器(&amp;S)...</translation>
+    </message>
+    <message>
+        <source>&amp;PNG, for documents and mail...</source>
+        <translation>PNG，用于文档和邮件(&amp;P)...</translation>
+    </message>
+    <message>
+        <source>Made by %1 %2, %3</source>
+        <translation>由 %1 %2 生成，%3</translation>
+    </message>
+    <message>
+        <source>Export for review</source>
+        <translation>导出供评审</translation>
+    </message>
+    <message>
+        <source>Export drawing</source>
+        <translation>导出拓扑图</translation>
+    </message>
+    <message>
+        <source>%1 file (*.%2)</source>
+        <translation>%1 文件 (*.%2)</translation>
+    </message>
+    <message>
+        <source>%1 cannot be written</source>
+        <translation>无法写入 %1</translation>
+    </message>
+    <message>
+        <source>Exported as %1</source>
+        <translation>已导出为 %1</translation>
+    </message>
+</context>
+<context>
     <name>das::FieldIssue</name>
     <message>
         <source>Solved: %1</source>
@@ -16802,6 +17169,17 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
 </context>
 <context>
+    <name>das::NetworkPanel</name>
+    <message>
+        <source>If one host fails</source>
+        <translation>如果一台主机发生故障</translation>
+    </message>
+    <message>
+        <source>Protection</source>
+        <translation>防护</translation>
+    </message>
+</context>
+<context>
     <name>das::NodeActions</name>
     <message>
         <source>&amp;Add node</source>
@@ -17172,15 +17550,15 @@ If the databases are on several servers, add connections under &quot;More option
     </message>
     <message>
         <source>Use password</source>
-        <translation type="unfinished"></translation>
+        <translation>使用密码</translation>
     </message>
     <message>
         <source>The service that gets another password.</source>
-        <translation type="unfinished"></translation>
+        <translation>要更换密码的服务。</translation>
     </message>
     <message>
         <source>Do not change it on its server yet, or the running nodes lose events. The steps of the change say when.</source>
-        <translation type="unfinished"></translation>
+        <translation>请先不要在其服务器上更改，否则运行中的节点会丢失事件。变更步骤会说明何时更改。</translation>
     </message>
 </context>
 <context>
@@ -17246,41 +17624,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>
             <numerusform>节点有 %n 项设置与此方案不同。</numerusform>
         </translation>
-    </message>
-</context>
-<context>
-    <name>das::PlanDrawing</name>
-    <message>
-        <source>Made by %1 %2, %3</source>
-        <translation>由 %1 %2 生成，%3</translation>
-    </message>
-    <message>
-        <source>Export drawing</source>
-        <translation>导出拓扑图</translation>
-    </message>
-    <message>
-        <source>%1 file (*.%2)</source>
-        <translation>%1 文件 (*.%2)</translation>
-    </message>
-    <message>
-        <source>Exported as %1</source>
-        <translation>已导出为 %1</translation>
-    </message>
-    <message>
-        <source>%1 cannot be written</source>
-        <translation>无法写入 %1</translation>
-    </message>
-    <message>
-        <source>E&amp;xport drawing...</source>
-        <translation>导出拓扑图(&amp;X)...</translation>
-    </message>
-    <message>
-        <source>&amp;SVG, for web pages and editors...</source>
-        <translation>SVG，用于网页和编辑器(&amp;S)...</translation>
-    </message>
-    <message>
-        <source>&amp;PNG, for documents and mail...</source>
-        <translation>PNG，用于文档和邮件(&amp;P)...</translation>
     </message>
 </context>
 <context>
@@ -17899,6 +18242,14 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>
             <numerusform>缺少 %n 项内容</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Drawing of the network</source>
+        <translation>网络图</translation>
+    </message>
+    <message>
+        <source>Network</source>
+        <translation>网络</translation>
     </message>
 </context>
 <context>
@@ -18891,14 +19242,6 @@ If the databases are on several servers, add connections under &quot;More option
         <translation>所有节点共用一个治理注册表</translation>
     </message>
     <message>
-        <source>Binary events (TLS)</source>
-        <translation>二进制事件（TLS）</translation>
-    </message>
-    <message>
-        <source>Binary events (TLS), unused here</source>
-        <translation>二进制事件（TLS），此处未使用</translation>
-    </message>
-    <message>
         <source>Binary events</source>
         <translation>二进制事件</translation>
     </message>
@@ -19161,14 +19504,6 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Thrift authentication, if enabled</source>
         <translation>Thrift 身份验证（如已启用）</translation>
-    </message>
-    <message>
-        <source>Thrift events (TLS)</source>
-        <translation>Thrift 事件（TLS）</translation>
-    </message>
-    <message>
-        <source>Thrift events (TLS), unused here</source>
-        <translation>Thrift 事件（TLS），此处未使用</translation>
     </message>
     <message>
         <source>Thrift events</source>
@@ -19573,6 +19908,22 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>The page of Spark&apos;s master could end the application without a sign-in</source>
         <translation>Spark 主节点页面无需登录即可结束应用</translation>
+    </message>
+    <message>
+        <source>Binary sign-in (TLS)</source>
+        <translation>二进制登录（TLS）</translation>
+    </message>
+    <message>
+        <source>Binary sign-in (TLS), unused here</source>
+        <translation>二进制登录（TLS），此处未使用</translation>
+    </message>
+    <message>
+        <source>Thrift sign-in (TLS)</source>
+        <translation>Thrift 登录（TLS）</translation>
+    </message>
+    <message>
+        <source>Thrift sign-in (TLS), unused here</source>
+        <translation>Thrift 登录（TLS），此处未使用</translation>
     </message>
 </context>
 </TS>

@@ -134,6 +134,7 @@ add_library(das_wizard_setup STATIC
     setup/deploy/localdeploytarget.cpp
     setup/deploy/mainbutton.cpp
     setup/deploy/missingview.cpp
+    setup/deploy/networkpanel.cpp
     setup/deploy/readinesspanel.cpp
     setup/deploy/resultview.cpp
     setup/deploy/reviewarea.cpp
@@ -145,6 +146,7 @@ add_library(das_wizard_setup STATIC
     setup/diagram/diagramexport.cpp
     setup/diagram/diagrampainter.cpp
     setup/diagram/diagramview.cpp
+    setup/diagram/exportlinks.cpp
     setup/diagram/plandrawing.cpp
     setup/eventstore/eventstoreinput.cpp
     setup/eventstore/eventstorepage.cpp

@@ -48,6 +48,7 @@ das_add_model_library(plan
     sshvalues.cpp
     storedplan.cpp
     timezones.cpp
+    tlspolicy.cpp
     urlcredentials.cpp
     urloptions.cpp
     zookeeper.cpp

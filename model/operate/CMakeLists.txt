@@ -82,7 +82,7 @@ das_add_model_library(status
     verdicts.cpp
 )
 target_link_libraries(das_status
-    PUBLIC das_support das_plan das_profile das_pack das_network das_change das_drawing das_services das_output das_script das_logs das_ssh das_records
+    PUBLIC das_support das_plan das_profile das_pack das_network das_change das_topology das_drawing das_services das_output das_script das_logs das_ssh das_records
     PRIVATE das_document das_rules das_keys das_resources Qt6::Concurrent Qt6::Network Qt6::Xml)
 
 das_add_model_library(rollout

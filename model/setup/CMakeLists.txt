@@ -37,6 +37,15 @@ das_add_model_library(change
 )
 target_link_libraries(das_change PUBLIC das_support das_plan das_document das_profile das_pack das_keys das_records PRIVATE Qt6::Network)
 
+das_add_model_library(topology
+    connections.cpp
+    databaseencryption.cpp
+    hostfailures.cpp
+    protection.cpp
+    servers.cpp
+)
+target_link_libraries(das_topology PUBLIC das_support das_plan das_profile das_pack)
+
 das_add_model_library(rules
     addressrules.cpp
     clusterrules.cpp
@@ -52,6 +61,7 @@ das_add_model_library(rules
     noderules.cpp
     packrules.cpp
     portrules.cpp
+    relationrules.cpp
     ruletools.cpp
     safevalues.cpp
     sparkrules.cpp
@@ -65,7 +75,7 @@ das_add_model_library(rules
     validate.cpp
     writtenurls.cpp
 )
-target_link_libraries(das_rules PUBLIC das_plan das_profile das_pack das_change PRIVATE das_support das_keys)
+target_link_libraries(das_rules PUBLIC das_plan das_profile das_pack das_change das_topology PRIVATE das_support das_keys)
 
 das_add_model_library(drawing
     cards.cpp
@@ -74,8 +84,11 @@ das_add_model_library(drawing
     diagramheading.cpp
     groupgrid.cpp
     groups.cpp
+    hostcards.cpp
     legend.cpp
     markedtext.cpp
+    networkcards.cpp
+    networklayout.cpp
     networks.cpp
     nodecards.cpp
     numberedtext.cpp
@@ -89,7 +102,7 @@ das_add_model_library(drawing
     topologystate.cpp
     topologysvg.cpp
 )
-target_link_libraries(das_drawing PUBLIC das_plan das_profile PRIVATE das_support das_document das_resources)
+target_link_libraries(das_drawing PUBLIC das_plan das_profile das_topology PRIVATE das_support das_document das_resources)
 
 das_add_model_library(input
     hadoopconfiguration.cpp
@@ -115,10 +128,10 @@ das_add_model_library(output
     clientsteps.cpp
     clusterchange.cpp
     clusterfiles.cpp
-    connections.cpp
     databasescript.cpp
     documenttemplate.cpp
     databasemoves.cpp
+    firewall.cpp
     handover.cpp
     pause.cpp
     linediff.cpp
@@ -128,6 +141,7 @@ das_add_model_library(output
     nodescript.cpp
     portguard.cpp
     recordtext.cpp
+    reviewpage.cpp
     rootfiles.cpp
     runbook.cpp
     samplepackzip.cpp
@@ -135,7 +149,7 @@ das_add_model_library(output
     zipwriter.cpp
 )
 target_link_libraries(das_output
-    PUBLIC das_support das_plan das_profile das_pack das_change das_prerequisites
+    PUBLIC das_support das_plan das_profile das_pack das_change das_topology das_prerequisites
     PRIVATE das_rules das_drawing das_keys das_records das_document das_resources)
 # The diff library dtl 1.20 has an error in a template function that is never called.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
@@ -168,6 +182,7 @@ das_add_model_library(review
     pendingchanges.cpp
     review.cpp
     reviewedchange.cpp
+    reviewexport.cpp
     reviewtexts.cpp
     risk.cpp
     secretdifferences.cpp

@@ -16,6 +16,7 @@ from checks import Failure, report
 from encrypted import EncryptedPair
 from fullstop import FullStop
 from hadoop import FoundHadoop, HBasePair
+from hostfailures import HostFailures
 from hosts import read_log
 from keys import SecuredPair
 from pack import PackBuilder
@@ -34,7 +35,7 @@ SCENARIOS = {'seven': SevenNodes, 'seven-one-folder': SevenNodesInOneFolder, 'ke
              'administrator': AdministratorPassword, 'availability': Availability, 'states-pair': PairStates, 'states-seven': SevenStates,
              'readme': ReadmePair, 'pair': DeployedPair, 'imported-pair': ImportedPair, 'first-hour': FirstHour, 'sandbox': Sandbox,
              'zips': PairFromZips, 'encrypted': EncryptedPair, 'full-stop': FullStop, 'pictures': Pictures,
-             'found-hadoop': FoundHadoop, 'hbase-pair': HBasePair, 'changes': ChangesFromZips}
+             'found-hadoop': FoundHadoop, 'hbase-pair': HBasePair, 'changes': ChangesFromZips, 'host-failures': HostFailures}
 # The logs of MySQL and the publisher, of Hadoop, of the servers, and of Spark's executors.
 LOG_PATTERNS = ('*.log', 'node*/opt/*.log', 'node*/opt/**/logs/wso2carbon.log', 'node*/opt/**/work/app-*/*/std*',
                 'sandbox/servers/*.log', 'sandbox/node*/repository/logs/wso2carbon.log')

@@ -53,6 +53,28 @@ QList<Mistake> mistakes()
 
     addRow("error product.unsupported product",
            [](ClusterPlan &plan) { plan.product = u"wso2das-2.0.0"_s; });
+    addRow("warning host.whole-role nodes/1/ip", [](ClusterPlan &plan) {
+        plan.nodes[1].ip = plan.nodes[0].ip;
+        plan.nodes[1].port = 4001;
+        plan.nodes[1].portOffset = 1;
+    });
+    addRow("hint host.all-nodes nodes/1/ip", [](ClusterPlan &plan) {
+        NodePlan &second = switchToMinimumHa(plan).nodes[1];
+        second.ip = plan.nodes[0].ip;
+        second.port = 4001;
+        second.portOffset = 1;
+        second.home += u'2';
+        plan.spark.symbolicLink.clear();
+    });
+    addRow("warning host.service connections/main/host",
+           [](ClusterPlan &plan) { plan.connection().host = plan.nodes[0].ip; });
+    addRow("warning hosts.address.shared hosts/hbase3.example.com",
+           [](ClusterPlan &plan) { plan.hosts[2].address = plan.hosts[1].address; });
+    addRow("warning node.values.swapped nodes/0/database",
+           [](ClusterPlan &plan) { std::swap(plan.nodes[0].database, plan.nodes[1].database); });
+    addRow("warning database.name.swapped databases/users/name", [](ClusterPlan &plan) {
+        std::swap(plan.databases.users.name, plan.databases.registry.name);
+    });
     addRow("hint source.missing source", [](ClusterPlan &plan) { plan.source.clear(); });
     addRow("error cluster.nodes.missing nodes", [](ClusterPlan &plan) {
         plan.nodes.clear();

@@ -3,7 +3,7 @@
 #include "base/plan/planjson.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
-#include "setup/output/connections.h"
+#include "setup/topology/servers.h"
 #include "support/clirun.h"
 #include "support/networksandbox.h"
 #include "support/samplehomes.h"
@@ -89,8 +89,7 @@ void SshCluster::startServer(SshServer &server, const QString &nodeId) const
 
 void SshCluster::enablePreDeploymentChecks()
 {
-    for (const NetworkEndpoint &endpoint :
-         externalServiceEndpoints(*profileById(plan.product), plan)) {
+    for (const ExternalServer &endpoint : externalServers(*profileById(plan.product), plan)) {
         const int port = endpoint.port.toInt();
         if (port != plan.connection().port)
             m_fakeServiceListeners.try_emplace(port, Fault::ClosesAtOnce, QByteArray(), port);

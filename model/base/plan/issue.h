@@ -75,6 +75,8 @@ enum class IssueFlag : quint32 {
     AboutNewNode = 1 << 18,       ///< The issue holds only if the node does not exist yet.
     UnknownMember = 1 << 19,      ///< A node lists a cluster member that is no node of the plan.
     UnconfirmedSshUser = 1 << 20, ///< Only the plan that one node has stored names the SSH user.
+    AboutHadoopHost =
+        1 << 21, ///< Issue::where is an entry of the hosts, which marks the card of its service.
 };
 Q_DECLARE_FLAGS(IssueFlags, IssueFlag)
 Q_DECLARE_OPERATORS_FOR_FLAGS(IssueFlags)

@@ -25,9 +25,10 @@ QList<EffectivePort> originalPorts(const ProductProfile &profile, const ClusterP
                   Text::tr("Cluster membership (Hazelcast)"), false});
     for (const PortTemplate &port : profile.ports) {
         if (variables.satisfies(port.condition))
-            ports.append(
-                {port.id, port.number, port.peerKind, translateProfileText(port.description),
-                 variables.satisfies(port.portOffsetCondition), port.isMovable, port.group});
+            ports.append({port.id, port.number, port.peerKind,
+                          translateProfileText(port.description),
+                          variables.satisfies(port.portOffsetCondition), port.isMovable, port.group,
+                          port.isEncrypted});
     }
     return ports;
 }

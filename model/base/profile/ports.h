@@ -34,7 +34,8 @@ struct EffectivePort {
     /// True for the two ports of the HA mode. A deployment moves such a port if its number
     /// is taken on the host (facts: ports, ports of the ha mode).
     bool isMovable = false;
-    QString group = {}; ///< The name that related ports share in a summary, such as "spark".
+    QString group = {};       ///< The name that related ports share in a summary, such as "spark".
+    bool isEncrypted = false; ///< True if the port takes only TLS.
 
     /// Returns the name of a movable port as a template variable, as the ID of its edit and in
     /// NodePlan::importedSettings, such as "ha.eventSyncPort".

@@ -102,8 +102,9 @@ struct PortTemplate {
     QString peerKind;
     /// The untranslated purpose of the port, such as "Web console and services (HTTPS)".
     QString description;
-    bool isMovable = false; ///< See EffectivePort::isMovable.
-    QString group = {};     ///< See EffectivePort::group.
+    bool isMovable = false;   ///< See EffectivePort::isMovable.
+    QString group = {};       ///< See EffectivePort::group.
+    bool isEncrypted = false; ///< True if the port takes only TLS.
 };
 
 /// Translates a text from a product profile's XML file, such as the description of a port, into the

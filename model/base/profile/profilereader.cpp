@@ -197,8 +197,9 @@ private:
 
     void readPort(const QDomElement &element)
     {
-        m_xml.checkAttributes(element, {u"id"_s, u"number"_s, u"users"_s, u"what"_s},
-                              {u"when"_s, u"offset-when"_s, u"movable"_s, u"group"_s});
+        m_xml.checkAttributes(
+            element, {u"id"_s, u"number"_s, u"users"_s, u"what"_s},
+            {u"when"_s, u"offset-when"_s, u"movable"_s, u"group"_s, u"encrypted"_s});
         const QStringList validPeerKinds{u"cluster"_s, u"clients"_s,     u"people"_s, u"local"_s,
                                          u"closed"_s,  u"unprotected"_s, u"none"_s};
         if (!validPeerKinds.contains(element.attribute(u"users"_s)))
@@ -211,7 +212,8 @@ private:
                                 .peerKind = element.attribute(u"users"_s),
                                 .description = element.attribute(u"what"_s),
                                 .isMovable = m_xml.readBoolAttribute(element, u"movable"_s),
-                                .group = element.attribute(u"group"_s)});
+                                .group = element.attribute(u"group"_s),
+                                .isEncrypted = m_xml.readBoolAttribute(element, u"encrypted"_s)});
     }
 
     void readCopyRule(const QDomElement &element)

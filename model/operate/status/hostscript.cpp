@@ -9,6 +9,7 @@
 #include "setup/output/nodescript.h"
 #include "setup/output/portguard.h"
 #include "setup/script/folderscript.h"
+#include "setup/topology/connections.h"
 
 namespace das {
 
@@ -46,14 +47,37 @@ QString symlinkListShellFunction(const NodeNeeds &needs, const NodePlan &node)
     return generateShellForEachFunction("each_link"_L1, "LINK KIND"_L1, lines);
 }
 
-QStringList endpointsAsShellArguments(const QList<NetworkEndpoint> &connections,
-                                      NetworkEndpoint::Check check)
+QStringList endpointsAsShellArguments(const QList<ExternalServer> &connections,
+                                      ExternalServer::Check check)
 {
     QStringList lines;
-    for (const NetworkEndpoint &target : connections) {
+    for (const ExternalServer &target : connections) {
         if (target.check == check && !target.host.isEmpty())
             lines.append(shellQuoted(target.host) + u' ' + shellQuoted(target.port) + u' ' +
                          shellQuoted(target.purpose));
+    }
+    return lines;
+}
+
+/// Returns a line for each port of another node to which `node` connects. Only the first nodes of a
+/// large plan are included.
+QStringList peersAsShellArguments(const NodeNeeds &needs, const NodePlan &node)
+{
+    constexpr qsizetype kMaxPeerCount = 20;
+    const QList<NodePlan> &nodes = needs.plan().nodes;
+    const qsizetype own = needs.indexOf(node);
+    QStringList lines;
+    for (qsizetype i = 0; i < std::min(nodes.size(), kMaxPeerCount + 1); ++i) {
+        const NodePlan &peer = nodes[i];
+        for (const Connection &connection :
+             i == own || peer.ip.isEmpty() ? QList<Connection>() : needs.connections()) {
+            // The plan does not have the second address, on which the other ports may listen.
+            if (connection.toNodes.contains(i) && connection.fromNodes.contains(own) &&
+                (connection.nodePort.id == "hazelcast"_L1 || !mayListenOnOtherAddress(peer)))
+                lines.append(
+                    u"%1 %2 %3"_s.arg(shellQuoted(peer.ip), connection.port(),
+                                      shellQuoted(peer.id + u": "_s + connection.purpose())));
+        }
     }
     return lines;
 }
@@ -64,15 +88,14 @@ QString portListShellFunctions(const NodeNeeds &needs, const NodePlan &node)
     for (const EffectivePort &port : needs.ports().portsOpenedBy(node))
         listeningPortRows.append(QString::number(port.number) + u' ' +
                                  shellQuoted(port.description));
-    using enum NetworkEndpoint::Check;
-    const QList<NetworkEndpoint> peers = peerEndpoints(needs.plan(), needs.ports(), node);
+    using enum ExternalServer::Check;
     return generateShellForEachFunction("each_port"_L1, "PORT PURPOSE"_L1, listeningPortRows) +
            generateShellForEachFunction("each_service"_L1, "HOST PORT PURPOSE"_L1,
                                         endpointsAsShellArguments(needs.services(), Fail)) +
            generateShellForEachFunction("each_found_service"_L1, "HOST PORT PURPOSE"_L1,
                                         endpointsAsShellArguments(needs.services(), Warn)) +
            generateShellForEachFunction("each_peer"_L1, "HOST PORT PURPOSE"_L1,
-                                        endpointsAsShellArguments(peers, Fail));
+                                        peersAsShellArguments(needs, node));
 }
 
 /// Returns the settings that describe the host and the server of `node`.

@@ -80,17 +80,14 @@ private:
     void addRoles(Card &card, const NodePlan &node) const
     {
         const QList<Role> roles = rolesAsList(node.roles);
-        QStringList names;
-        for (const Role role : roles)
-            names.append(roleTexts(role).name);
-        QString text = roles == allRoles() ? Text::tr("All roles") : names.join(", "_L1);
+        QString text = describeRoles(node.roles);
         const Deviation *deviation = m_comparison.find(card.where + "/roles"_L1);
         if (deviation == nullptr &&
             (roles.size() < 2 || (roles == allRoles() && m_haveReceiversAllRoles)))
             return card.remarks.append(text);
         if (roles.size() == 2) {
             const bool isFirstMain = roles.first() == mainRole(m_plan, node);
-            card.remarks.append(names[isFirstMain ? 0 : 1]);
+            card.remarks.append(roleTexts(roles[isFirstMain ? 0 : 1]).name);
             text = roleTexts(roles[isFirstMain ? 1 : 0]).asAdditionalRole;
         }
         card.lines.append(deviation == nullptr ? paragraph(text, ColourRole::Secondary)
@@ -237,6 +234,14 @@ QMap<std::optional<Role>, QList<Card>> nodeCardsByRole(const ClusterPlan &plan,
              .state = {.change = CardChange::Removed},
              .isNode = true});
     return cardsByRole;
+}
+
+QString describeRoles(Roles roles)
+{
+    QStringList names;
+    for (const Role role : rolesAsList(roles))
+        names.append(roleTexts(role).name);
+    return rolesAsList(roles) == allRoles() ? Text::tr("All roles") : names.join(", "_L1);
 }
 
 bool haveReceiversAllRoles(const ClusterPlan &plan)

@@ -18,6 +18,9 @@ QMap<std::optional<Role>, QList<Card>> nodeCardsByRole(const ClusterPlan &plan,
                                                        const PlanComparison &comparison,
                                                        const QSet<QString> &unfoldedIds);
 
+/// Returns the translated names of `roles`, or "All roles".
+QString describeRoles(Roles roles);
+
 /// Returns true if the nodes that receive events have all other roles too.
 bool haveReceiversAllRoles(const ClusterPlan &plan);
 

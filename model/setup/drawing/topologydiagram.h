@@ -89,6 +89,9 @@ struct DiagramIcon {
     QString boxId;
 };
 
+/// The lengths of a dash and of a gap, as multiples of the width of their line.
+inline constexpr std::array<qreal, 2> kDiagramDashPattern{3, 2};
+
 /// A straight arrow. Its shaft ends at the base of its triangular head.
 struct DiagramArrow {
     QString id;
@@ -96,6 +99,7 @@ struct DiagramArrow {
     std::array<QPointF, 3> head; ///< The corners of the arrowhead, starting with its tip.
     ColourRole colour = ColourRole::Link;
     qreal width = 1.6;
+    bool isDashed = false;
 
     QPointF shaftEnd() const { return (head[1] + head[2]) / 2; }
 };

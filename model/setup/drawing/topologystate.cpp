@@ -37,6 +37,13 @@ QString findBoxIdForPlanSetting(const QString &where, const ClusterPlan &plan,
     return key == "hdfs"_L1 || key == "dfsDataDir"_L1 ? kHdfsCardId : kHBaseCardId;
 }
 
+QString cardIdOfHadoopHost(const ClusterPlan &plan, const HostName &name)
+{
+    const auto hasName = [&name](const HostAndPort &server) { return name == server.name; };
+    return std::ranges::any_of(zooKeeperServers(plan.eventStore), hasName) ? kZooKeeperCardId
+                                                                           : kHBaseCardId;
+}
+
 } // namespace
 
 QString databaseCardId(const ClusterPlan &plan, const QString &connection)
@@ -101,7 +108,9 @@ TopologyState topologyState(const ClusterPlan &plan, const QList<Issue> &issues)
     state.hintCount = int(std::ranges::count(issues, Severity::Hint, &Issue::severity));
     const QStringList nodeIds = nodeBoxIds(plan);
     for (const Issue &issue : issues) {
-        const QString box = findBoxIdForPlanSetting(issue.where, plan, nodeIds);
+        const QString box = issue.has(IssueFlag::AboutHadoopHost)
+                                ? cardIdOfHadoopHost(plan, issue.where.section(u'/', 1))
+                                : findBoxIdForPlanSetting(issue.where, plan, nodeIds);
         if (box.isEmpty())
             continue;
         DiagramElementState &element = state.elements[box];

@@ -25,6 +25,7 @@ struct DiagramElementState {
     bool reachable = true;           ///< False if a connection test got no response.
     QString product = {};            ///< The name that a service has reported, such as "MariaDB".
     QString version = {}; ///< The version that a service has reported, such as "10.11.19".
+    std::optional<bool> isEncrypted = {}; ///< Set if a test has seen how the nodes connect.
     CardChange change = CardChange::None;
     QStringList changeLines = {}; ///< Lines such as "Database host: db1 → db2".
 

@@ -150,6 +150,10 @@ void SvgWriter::writeArrow(const DiagramArrow &arrow)
                                                         formatPoint(arrow.shaftEnd())},
                                       {"stroke"_L1, colour(arrow.colour)},
                                       {"stroke-width"_L1, svgNumber(arrow.width)}});
+    if (arrow.isDashed)
+        m_xml.writeAttribute("stroke-dasharray"_L1,
+                             u"%1 %2"_s.arg(svgNumber(kDiagramDashPattern[0] * arrow.width),
+                                            svgNumber(kDiagramDashPattern[1] * arrow.width)));
     writeEmptyElement("polygon"_L1, {{"points"_L1, u"%1 %2 %3"_s.arg(formatPoint(arrow.head[0]),
                                                                      formatPoint(arrow.head[1]),
                                                                      formatPoint(arrow.head[2]))},

@@ -4,6 +4,7 @@
 #include "base/support/log.h"
 #include "base/support/text.h"
 #include "setup/change/changecalculator.h"
+#include "setup/output/firewall.h"
 #include "setup/output/stagedfolder.h"
 #include "setup/output/zipwriter.h"
 #include "setup/prerequisites/databasesql.h"

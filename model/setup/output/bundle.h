@@ -11,7 +11,6 @@
 #include "base/support/result.h"
 #include "setup/change/changeset.h"
 #include "setup/change/deploymentinput.h"
-#include "setup/output/connections.h"
 #include "setup/output/recordtext.h"
 #include "setup/output/runbook.h"
 #include "setup/output/stagedfolder.h"
@@ -63,15 +62,6 @@ inline const QString kChecksumsPath = u"das-setup/SHA256SUMS"_s;
 QList<BundleFile> clusterWideFiles(const ProductProfile &profile, const ClusterPlan &plan,
                                    const QList<ChangeSet> &changes,
                                    const RunbookDetails &details = {});
-
-/// Returns ports.csv, the list of firewall rules, with one line for each port and group of nodes.
-QByteArray portsCsv(const ProductProfile &profile, const ClusterPlan &plan);
-
-inline const QString kChangedPortsFileName = u"ports-changed.csv"_s;
-/// Returns the connections that ports.csv gains and loses, with a last column that says "add" or
-/// "remove". The result is empty if there are none.
-QByteArray changedPortsCsv(const ProductProfile &profile, const ClusterPlan &before,
-                           const ClusterPlan &after);
 
 /// Returns clients.md, which explains how to connect event publishers and a load balancer to the
 /// cluster. It is empty if the plan needs neither.

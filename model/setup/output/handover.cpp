@@ -13,6 +13,7 @@
 #include "setup/output/bundle.h"
 #include "setup/output/clientsteps.h"
 #include "setup/output/databasescript.h"
+#include "setup/output/firewall.h"
 #include "setup/output/nodebundles.h"
 #include "setup/output/runbook.h"
 #include "setup/prerequisites/databasesql.h"

@@ -195,33 +195,4 @@ QList<BundleFile> NodeBundles::filesForNode(const NodePlan &node, const ChangeSe
     return files << BundleFile{kChecksumsPath, sums, kOwnerOnlyMode};
 }
 
-QList<EffectivePort> portsToOpen(const ProductProfile &profile, const ClusterPlan &plan,
-                                 const NodePlan &node)
-{
-    QList<EffectivePort> ports;
-    for (EffectivePort port : effectivePorts(profile, plan, node)) {
-        if (!QStringList{u"cluster"_s, u"clients"_s, u"people"_s}.contains(port.peerKind))
-            continue;
-        ports.append(port);
-        // Spark's block manager needs two consecutive ports, because one node runs both the Spark
-        // driver and an executor. The driver can run on any analyzer node. Spark jobs hang if the
-        // second port is closed.
-        if (port.id == u"spark.blockManager"_s) {
-            ++port.number;
-            ports.append(port);
-        }
-    }
-    return ports;
-}
-
-QList<EffectivePort> portsToKeepClosed(const ProductProfile &profile, const ClusterPlan &plan,
-                                       const NodePlan &node)
-{
-    QList<EffectivePort> ports = effectivePorts(profile, plan, node);
-    ports.removeIf([](const EffectivePort &port) {
-        return port.peerKind != "closed"_L1 && port.peerKind != "unprotected"_L1;
-    });
-    return ports;
-}
-
 } // namespace das

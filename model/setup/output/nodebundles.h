@@ -44,13 +44,4 @@ QString clusterDisplayName(const ClusterPlan &plan);
 /// Returns the path of the server's log, relative to the installation folder (facts: logs, file).
 QString logFile(const ProductProfile &profile);
 
-/// Returns the ports of `node` to which other hosts connect, and which a firewall must allow.
-QList<EffectivePort> portsToOpen(const ProductProfile &profile, const ClusterPlan &plan,
-                                 const NodePlan &node);
-
-/// Returns the ports of `node` that no other host needs, and that have no sign-in or no encryption
-/// (facts: ports, closed servers).
-QList<EffectivePort> portsToKeepClosed(const ProductProfile &profile, const ClusterPlan &plan,
-                                       const NodePlan &node);
-
 } // namespace das

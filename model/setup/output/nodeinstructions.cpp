@@ -117,7 +117,7 @@ QVariantMap requirementValues(const NodeNeeds &needs, const NodePlan &node,
     const QString pack = plan.source.endsWith(".zip"_L1) ? QFileInfo(plan.source).fileName()
                                                          : profile.id + u".zip"_s;
     QVariantList services;
-    for (const NetworkEndpoint &service : needs.services()) {
+    for (const ExternalServer &service : needs.services()) {
         const QVariantMap row{
             {u"purpose"_s, service.purpose}, {u"host"_s, service.host}, {u"port"_s, service.port}};
         if (!services.contains(row))
@@ -130,7 +130,7 @@ QVariantMap requirementValues(const NodeNeeds &needs, const NodePlan &node,
         runsSparkWorker(plan, node) && looksLikeIpAddress(node.ip) ? node.ip : QString();
     QStringList closedPorts;
     QStringList unprotectedPorts;
-    for (const EffectivePort &port : portsToKeepClosed(profile, plan, node))
+    for (const EffectivePort &port : portsToKeepClosed(needs.connections(), needs.indexOf(node)))
         (port.peerKind == "closed"_L1 ? closedPorts : unprotectedPorts)
             .append(QString::number(port.number));
     return {{u"memory"_s, isAnalyzer ? 6 : 4},
@@ -142,7 +142,7 @@ QVariantMap requirementValues(const NodeNeeds &needs, const NodePlan &node,
             {u"missingJars"_s, missingJars},
             {u"hasServices"_s, !services.isEmpty()},
             {u"services"_s, services},
-            {u"ports"_s, portsByPeers(portsToOpen(profile, plan, node), plan)},
+            {u"ports"_s, portsByPeers(portsToOpen(needs.connections(), needs.indexOf(node)), plan)},
             {u"closedPorts"_s, closedPorts.join(u' ')},
             {u"unprotectedPorts"_s, unprotectedPorts.join(u',')},
             {u"pagesTable"_s, u"das"_s + unprotectedPorts.value(0)},

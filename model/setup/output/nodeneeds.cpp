@@ -11,17 +11,26 @@ NodeNeeds::NodeNeeds(const ProductProfile &profile, const ClusterPlan &plan)
     : m_profile(profile),
       m_plan(plan),
       m_ports(plan, &profile),
-      m_services(externalServiceEndpoints(profile, plan)),
+      m_connections(connectionsOfPlan(profile, plan)),
       m_hostsLines(QString::fromUtf8(hostsFileLines(plan)).trimmed()),
       m_preferredReceiverId(preferredReceiverId(plan))
 {
-    m_services.removeIf([](const NetworkEndpoint &service) {
-        return service.host.isEmpty() || service.host.contains(u' ') || service.port.isEmpty();
-    });
+    for (const Connection &connection : std::as_const(m_connections)) {
+        const std::optional<ExternalServer> &server = connection.server;
+        if (server && server->isUsedByAllNodes() && !server->host.isEmpty() &&
+            !server->host.contains(u' ') && !server->port.isEmpty())
+            m_services.append(*server);
+    }
     for (const QStringList &group : firstStartOrder(plan)) {
         for (const QString &id : group)
             m_nodesInStartOrder.append(*plan.node(id));
     }
+}
+
+qsizetype NodeNeeds::indexOf(const NodePlan &node) const
+{
+    const auto found = std::ranges::find(m_plan.nodes, node.id, &NodePlan::id);
+    return found == m_plan.nodes.end() ? -1 : found - m_plan.nodes.begin();
 }
 
 QStringList eventPortsOf(const PortAllocator &ports, const NodePlan &node)

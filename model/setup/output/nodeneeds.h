@@ -7,7 +7,7 @@
 #include "base/plan/clusterplan.h"
 #include "base/profile/ports.h"
 #include "setup/change/changeset.h"
-#include "setup/output/connections.h"
+#include "setup/topology/connections.h"
 
 namespace das {
 
@@ -35,7 +35,10 @@ public:
     /// Returns the result of hostsFileLines(), without its last line break.
     const QString &hostsLines() const { return m_hostsLines; }
     /// Returns the external services to which every node connects.
-    const QList<NetworkEndpoint> &services() const { return m_services; }
+    const QList<ExternalServer> &services() const { return m_services; }
+    const QList<Connection> &connections() const { return m_connections; }
+    /// Returns the position of `node` in the plan, by which connections() know it, or else -1.
+    qsizetype indexOf(const NodePlan &node) const;
     const PortAllocator &ports() const { return m_ports; }
 
     QStringList eventPorts(const NodePlan &node) const { return eventPortsOf(m_ports, node); }
@@ -56,7 +59,8 @@ private:
     const ProductProfile &m_profile;
     const ClusterPlan &m_plan;
     PortAllocator m_ports;
-    QList<NetworkEndpoint> m_services;
+    QList<Connection> m_connections;
+    QList<ExternalServer> m_services;
     QList<NodePlan> m_nodesInStartOrder;
     QString m_hostsLines;
     QString m_preferredReceiverId;

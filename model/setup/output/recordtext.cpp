@@ -108,9 +108,9 @@ void addHostChecks(RecordLines &lines, const NodeNeeds &needs, const NodePlan &n
                               link.path));
     for (const EffectivePort &port : needs.ports().portsOpenedBy(node))
         lines.add("port", QString::number(port.number));
-    for (const NetworkEndpoint &service : needs.services()) {
-        if (service.check != NetworkEndpoint::Check::Skip)
-            lines.add(service.check == NetworkEndpoint::Check::Fail ? "service" : "found-service",
+    for (const ExternalServer &service : needs.services()) {
+        if (service.check != ExternalServer::Check::Skip)
+            lines.add(service.check == ExternalServer::Check::Fail ? "service" : "found-service",
                       u"%1 %2 %3"_s.arg(service.host, service.port, service.purpose));
     }
 }

@@ -2,11 +2,13 @@
 
 #include "base/plan/databaseservers.h"
 #include "base/plan/hdfs.h"
+#include "base/plan/planjson.h"
 #include "base/plan/pooloptions.h"
 #include "base/plan/zookeeper.h"
 #include "base/profile/purging.h"
 #include "base/profile/startline.h"
 #include "base/support/languages.h"
+#include "base/support/sha256.h"
 #include "base/support/shellquote.h"
 #include "setup/drawing/diagramheading.h"
 #include "setup/drawing/portsummary.h"
@@ -14,13 +16,13 @@
 #include "setup/drawing/topologylayout.h"
 #include "setup/drawing/topologysvg.h"
 #include "setup/output/clientsteps.h"
-#include "setup/output/connections.h"
 #include "setup/output/documenttemplate.h"
 #include "setup/output/handover.h"
 #include "setup/output/nodebundles.h"
 #include "setup/prerequisites/databasesql.h"
 #include "setup/records/noderecord.h"
 #include "setup/rules/validate.h"
+#include "setup/topology/connections.h"
 
 #include <QUrl>
 
@@ -53,19 +55,19 @@ QVariantMap readinessValues(const Readiness &readiness)
 }
 
 QVariantList nodeTableValues(const ProductProfile &profile, const ClusterPlan &plan,
-                             const QList<ChangeSet> &changes)
+                             const QList<Connection> &connections, const QList<ChangeSet> &changes)
 {
     QVariantList rows;
     for (const NodePlan &node : plan.nodes) {
         const auto own = std::ranges::find(changes, node.id, &ChangeSet::nodeId);
         const bool areRolesInScript = own != changes.end() && own->areRolesSetInStartScript;
-        const QList<EffectivePort> closedPorts = portsToKeepClosed(profile, plan, node);
+        const QList<EffectivePort> closedPorts = portsToKeepClosed(connections, rows.size());
         rows.append(QVariantMap{
             {u"id"_s, node.id},
             {u"roles"_s, roleNames(node.roles).join(", "_L1)},
             {u"ip"_s, node.ip},
             {u"hostName"_s, node.hostName},
-            {u"ports"_s, portSummary(portsToOpen(profile, plan, node), node)},
+            {u"ports"_s, portSummary(portsToOpen(connections, rows.size()), node)},
             {u"closedPorts"_s, closedPorts.isEmpty() ? QString() : portSummary(closedPorts, node)},
             {u"home"_s, node.home},
             {u"logOption"_s, shellQuoted(node.id) + u'=' + shellQuoted(node.id + u".log"_s)},
@@ -252,20 +254,18 @@ QVariantMap stepValues(const ProductProfile &profile, const ClusterPlan &plan,
 }
 
 /// Returns the settings of the plan and the traits of the product that the steps mention.
-QVariantMap settingValues(const ProductProfile &profile, const ClusterPlan &plan)
+QVariantMap settingValues(const ProductProfile &profile, const ClusterPlan &plan,
+                          const QList<Connection> &connections)
 {
     const QStringList purgedTables = plannedPurgedTables(profile);
     const std::optional<Role> memberRole = plan.cluster.wellKnownMembers;
     const int retentionDays = plan.eventStore.eventRetentionDays;
     const QList<QStringList> startGroups = firstStartOrder(plan);
     return {
-        {u"hasUnknownPorts"_s, std::ranges::any_of(externalServiceEndpoints(profile, plan),
-                                                   &QString::isEmpty, &NetworkEndpoint::port)},
+        {u"hasUnknownPorts"_s,
+         std::ranges::any_of(connections, &QString::isEmpty, &Connection::port)},
         {u"hasClosedPorts"_s,
-         std::ranges::any_of(plan.nodes,
-                             [&](const NodePlan &node) {
-                                 return !portsToKeepClosed(profile, plan, node).isEmpty();
-                             })},
+         std::ranges::contains(connections, Connection::Source::Nobody, &Connection::source)},
         {u"hasKeystore"_s, hasKeystoreFile(plan)},
         {u"hasOwnAdminPassword"_s, plan.security.hasCustomAdminPassword},
         {u"hasClients"_s, !plan.nodesWith(Role::Receiver).isEmpty()},
@@ -298,15 +298,16 @@ TopologyState drawingState(const ProductProfile &profile, const ClusterPlan &pla
         element.reachable = tested.reachable;
         element.product = tested.product;
         element.version = tested.version;
+        element.isEncrypted = tested.isEncrypted;
     }
     return state;
 }
 
-QByteArray runbook(const ProductProfile &profile, const ClusterPlan &originalPlan,
-                   const QList<ChangeSet> &changes, const RunbookDetails &details)
+QVariantMap runbookValues(const ProductProfile &profile, const ClusterPlan &originalPlan,
+                          const QList<ChangeSet> &changes, const RunbookDetails &details)
 {
-    const EnglishTextScope english;
     const ClusterPlan plan = withConnectionsAddedFromJdbcUrls(originalPlan);
+    const QList<Connection> connections = connectionsOfPlan(profile, plan);
     const TopologyState state = drawingState(profile, originalPlan, details.readiness);
     const QString name = clusterDisplayName(plan);
     const QVariantList databases = databaseTableValues(plan);
@@ -315,17 +316,25 @@ QByteArray runbook(const ProductProfile &profile, const ClusterPlan &originalPla
         {u"cluster"_s, name},
         {u"summary"_s, diagramHeading(name, plan, &profile, {}).summary},
         {u"domain"_s, plan.cluster.domain},
+        {u"fingerprint"_s, sha256HexDigest(planToJson(planToStore(originalPlan)))},
         {u"drawing"_s, QString::fromUtf8(topologyInlineSvg(layoutTopology(plan, &profile, state)))},
         {u"isForFolders"_s, details.delivery == Delivery::Folder},
-        {u"nodes"_s, nodeTableValues(profile, plan, changes)},
+        {u"nodes"_s, nodeTableValues(profile, plan, connections, changes)},
         {u"hasDatabases"_s, !databases.isEmpty()},
         {u"databases"_s, databases},
         {u"hasServices"_s, !services.isEmpty()},
         {u"services"_s, services}};
     values.insert(readinessValues(details.readiness));
-    values.insert(settingValues(profile, plan));
+    values.insert(settingValues(profile, plan, connections));
     values.insert(stepValues(profile, plan, details));
-    return renderDocument(kRunbookFileName, values);
+    return values;
+}
+
+QByteArray runbook(const ProductProfile &profile, const ClusterPlan &plan,
+                   const QList<ChangeSet> &changes, const RunbookDetails &details)
+{
+    const EnglishTextScope english;
+    return renderDocument(kRunbookFileName, runbookValues(profile, plan, changes, details));
 }
 
 } // namespace das

@@ -16,6 +16,10 @@ inline const QString kRunbookFileName = u"runbook.html"_s;
 QByteArray runbook(const ProductProfile &profile, const ClusterPlan &plan,
                    const QList<ChangeSet> &changes, const RunbookDetails &details = {});
 
+/// Returns the values for the template of runbook(). Call it within an EnglishTextScope.
+QVariantMap runbookValues(const ProductProfile &profile, const ClusterPlan &originalPlan,
+                          const QList<ChangeSet> &changes, const RunbookDetails &details);
+
 /// Returns the state for a drawing of `plan`, with its issues and the test results of `readiness`.
 TopologyState drawingState(const ProductProfile &profile, const ClusterPlan &plan,
                            const Readiness &readiness);

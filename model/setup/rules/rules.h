@@ -8,6 +8,7 @@
 #include "base/profile/ports.h"
 #include "setup/rules/validate.h"
 #include "setup/rules/writtenurls.h"
+#include "setup/topology/servers.h"
 
 #include <span>
 
@@ -44,6 +45,7 @@ struct RuleInput {
     QList<PlanValue> values;
     QList<PlanValue> invalidValues; ///< The numbers and paths that their Setting::form refuses.
     QList<WrittenUrl> urls;         ///< The JDBC URLs that the nodes get.
+    QList<PlanHost> hosts;
 
     /// Returns what was found in the installation folder of `node`, or nullptr if it was not
     /// inspected.
@@ -113,6 +115,9 @@ std::span<const Rule> connectionRules();
 std::span<const Rule> addressRules();
 /// Returns the rules about databases that are one and the same, and about the lengths of names.
 std::span<const Rule> databaseNameRules();
+/// Returns the rules about values that are valid alone, but not together, such as two nodes of one
+/// role on one host.
+std::span<const Rule> relationRules();
 std::span<const Rule> unusedKeyRules();
 /// Returns the validation rules about the names and locations of the databases that all nodes use.
 std::span<const Rule> databaseRules();

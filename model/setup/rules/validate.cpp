@@ -20,13 +20,13 @@ DAS_LOGGING_CATEGORY(lcRules, "rules")
 namespace {
 
 /// Returns the rule tables of all topics, in the order in which they run.
-std::array<std::span<const Rule>, 18> allRuleTables()
+std::array<std::span<const Rule>, 19> allRuleTables()
 {
-    return {clusterRules(),        nodeRules(),        portRules(),     connectionRules(),
-            unusedKeyRules(),      jarRules(),         databaseRules(), eventStoreRules(),
-            deploymentSyncRules(), sparkRules(),       packRules(),     insecureDefaultsRules(),
-            keystoreRules(),       sshRules(),         textRules(),     formRules(),
-            addressRules(),        databaseNameRules()};
+    return {clusterRules(),        nodeRules(),         portRules(),     connectionRules(),
+            unusedKeyRules(),      jarRules(),          databaseRules(), eventStoreRules(),
+            deploymentSyncRules(), sparkRules(),        packRules(),     insecureDefaultsRules(),
+            keystoreRules(),       sshRules(),          textRules(),     formRules(),
+            addressRules(),        databaseNameRules(), relationRules()};
 }
 
 /// Returns the position of each setting in the plan file, for sorting issues. The keys are paths
@@ -162,9 +162,15 @@ QList<Issue> validate(const ClusterPlan &plan, const ProductProfile *profile,
         const SettingForm &form = value.setting->form;
         return form.kind != SettingForm::Kind::Text && !form.accepts(value.value);
     });
-    const RuleInput input{
-        planWithPeers, profile,          effectivePortsPerNode(plan, profile), packs, values,
-        invalidValues, writtenUrls(plan)};
+    const RuleInput input{planWithPeers,
+                          profile,
+                          effectivePortsPerNode(plan, profile),
+                          packs,
+                          values,
+                          invalidValues,
+                          writtenUrls(plan),
+                          hostsOfPlan(plan, profile == nullptr ? QList<ExternalServer>()
+                                                               : externalServers(*profile, plan))};
     QList<Issue> issues;
     for (const std::span<const Rule> table : allRuleTables()) {
         for (const Rule &rule : table) {

@@ -155,6 +155,11 @@ TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
         for (const ProbeReport &report : target.reports) {
             if (element.product.isEmpty())
                 element.product = report.facts.product;
+            // Only the nodes' own driver proves that they encrypt.
+            if (report.facts.isEncrypted &&
+                (report.facts.wasDriverRun || !*report.facts.isEncrypted))
+                element.isEncrypted =
+                    element.isEncrypted.value_or(true) && *report.facts.isEncrypted;
         }
         if (target.service == ServiceId::ZooKeeper)
             zooKeeperServers.append(target);

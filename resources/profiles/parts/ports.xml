@@ -3,7 +3,7 @@
      A port that a setting closes has a second row, so that its number stays reserved (facts:
      ports, closed servers). -->
 <part>
-    <port id="https" number="9443" users="people" what="Web console and services (HTTPS)"/>
+    <port id="https" number="9443" encrypted="true" users="people" what="Web console and services (HTTPS)"/>
     <port id="http" number="9763" users="closed" what="Web console and services (HTTP)" when="!security.closePlainHttp"/>
     <port id="http.local" number="9763" users="local" what="Web console and services (HTTP)" when="security.closePlainHttp"/>
     <port id="jmx.registry" group="jmx" number="9999" users="closed" what="JMX registry" when="!security.closeJmx"/>
@@ -11,13 +11,13 @@
     <port id="jmx.server" group="jmx" number="11111" users="closed" what="JMX server" when="!security.closeJmx"/>
     <port id="jmx.server.off" group="jmx" number="11111" users="none" what="JMX server" when="security.closeJmx"/>
     <port id="thrift" number="7611" users="clients" what="Thrift events" when="node.isReceiver"/>
-    <port id="thrift.ssl" group="thrift" number="7711" users="clients" what="Thrift events (TLS)" when="node.isReceiver"/>
+    <port id="thrift.ssl" group="thrift" number="7711" encrypted="true" users="clients" what="Thrift sign-in (TLS)" when="node.isReceiver"/>
     <port id="binary" number="9611" users="clients" what="Binary events" when="node.isReceiver"/>
-    <port id="binary.ssl" group="binary" number="9711" users="clients" what="Binary events (TLS)" when="node.isReceiver"/>
+    <port id="binary.ssl" group="binary" number="9711" encrypted="true" users="clients" what="Binary sign-in (TLS)" when="node.isReceiver"/>
     <port id="thrift.idle" group="thrift" number="7611" users="none" what="Thrift events, unused here" when="!node.isReceiver"/>
-    <port id="thrift.ssl.idle" group="thrift" number="7711" users="none" what="Thrift events (TLS), unused here" when="!node.isReceiver"/>
+    <port id="thrift.ssl.idle" group="thrift" number="7711" users="none" what="Thrift sign-in (TLS), unused here" when="!node.isReceiver"/>
     <port id="binary.idle" group="binary" number="9611" users="none" what="Binary events, unused here" when="!node.isReceiver"/>
-    <port id="binary.ssl.idle" group="binary" number="9711" users="none" what="Binary events (TLS), unused here" when="!node.isReceiver"/>
+    <port id="binary.ssl.idle" group="binary" number="9711" users="none" what="Binary sign-in (TLS), unused here" when="!node.isReceiver"/>
     <port id="ha.eventSync" number="11224" movable="true" users="cluster" what="HA event synchronisation" when="node.isHaWorker" offset-when="product.haPortsFollowOffset"/>
     <port id="ha.management" number="10005" movable="true" users="cluster" what="HA management" when="node.isHaWorker" offset-when="product.haPortsFollowOffset"/>
     <port id="spark.master" group="spark" number="7077" users="cluster" what="Spark master" when="node.runsSpark"/>

@@ -4,6 +4,7 @@
 #include "base/support/fileio.h"
 #include "frame/session/connectiontests.h"
 #include "setup/output/bundle.h"
+#include "setup/output/firewall.h"
 #include "setup/services/foundvalues.h"
 #include "support/clirun.h"
 #include "support/proberun.h"

@@ -2,6 +2,7 @@
 #include "base/profile/profilecatalog.h"
 #include "base/support/bigendian.h"
 #include "setup/output/bundle.h"
+#include "setup/output/firewall.h"
 #include "setup/services/probecatalog.h"
 #include "support/faultserver.h"
 #include "support/proberun.h"

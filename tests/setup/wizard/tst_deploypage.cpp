@@ -354,7 +354,7 @@ private slots:
         QCOMPARE(fixture.headline(), question);
         QVERIFY(driver.find(u"reviewChanges"_s)->isVisible());
         QVERIFY(driver.find(u"reviewChanges"_s)->accessibleDescription().endsWith(u"→ 30."_s));
-        QCOMPARE(driver.find<QTabBar>(u"reviewTabs"_s)->tabText(1), u"7 changed files"_s);
+        QCOMPARE(driver.find<QTabBar>(u"reviewTabs"_s)->tabText(2), u"7 changed files"_s);
         driver.next();
         driver.waitForDetail(u"Stop all nodes"_s);
         QCOMPARE(fixture.headline(), u"7 bundles with 1 change"_s);

@@ -176,7 +176,7 @@ private slots:
         review.openAsColleague();
         driver.waitForDetail(
             u"Ask whoever set up sample for cluster.jks and sample.secrets.json"_s);
-        QCOMPARE(review.tabs(), u"[Missing: 5], Drawing"_s);
+        QCOMPARE(review.tabs(), u"[Missing: 5], Drawing, Network"_s);
         QTRY_COMPARE(review.problemLines(), QStringList());
         driver.saveScreenshot(u"review-missing"_s);
 
@@ -315,7 +315,7 @@ private slots:
         review.createBundles();
         review.session.update({},
                               [](ClusterPlan &plan) { plan.eventStore.eventRetentionDays = 3; });
-        QTRY_COMPARE_WITH_TIMEOUT(review.tabs(), u"[Change], 7 changed files"_s,
+        QTRY_COMPARE_WITH_TIMEOUT(review.tabs(), u"[Change], Network, 7 changed files"_s,
                                   kBackgroundWorkTimeoutMs);
         driver.wizard().resize(1024, 700);
         for (const ReviewTab tab : {ReviewTab::Change, ReviewTab::Files}) {
@@ -360,7 +360,7 @@ private slots:
         });
         review.openAsColleague();
         review.driver.waitForDetail(u"Ask whoever"_s);
-        QTRY_COMPARE(review.tabs(), u"[Missing: 5], Drawing, Folders"_s);
+        QTRY_COMPARE(review.tabs(), u"[Missing: 5], Drawing, Network, Folders"_s);
         QTRY_COMPARE(review.problemLines(), QStringList());
     }
 

@@ -11,7 +11,7 @@ namespace das {
 
 /// The tabs of the Review page, in their order. Change and Drawing have the same content, and only
 /// one of them is offered.
-enum class ReviewTab : quint8 { Change, Missing, Drawing, Folders, Details, Files };
+enum class ReviewTab : quint8 { Change, Missing, Drawing, Network, Folders, Details, Files };
 
 /// Shows one part of the review at a time. A tab is offered only while it has something to show.
 class ReviewTabs : public QWidget {

@@ -18,7 +18,7 @@ namespace das {
 ReviewView::ReviewView(PlanSession &session, PlanPage &page)
     : m_session(session),
       m_tabs(new ReviewTabs),
-      m_drawing(new PlanDrawing(session, page)),
+      m_drawing(new PlanDrawing(session, page, layoutTopology, u"topologyView"_s)),
       m_summary(new SummaryView(session, m_drawing)),
       m_changesView(new ChangesView),
       m_lossBox(new LossBox)
@@ -45,11 +45,6 @@ QMap<ReviewTab, QString> ReviewView::tabTitles() const
     if (m_changedFileCount > 0)
         titles.insert(ReviewTab::Files, tr("%n changed files", nullptr, m_changedFileCount));
     return titles;
-}
-
-QPushButton *ReviewView::exportButton() const
-{
-    return m_drawing->exportButton();
 }
 
 void ReviewView::refresh(const ComparisonState &comparison, const NextSteps &nextSteps)

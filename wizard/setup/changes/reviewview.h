@@ -4,8 +4,6 @@
 #include "setup/changes/reviewtabs.h"
 #include "setup/output/clusterchange.h"
 
-class QPushButton;
-
 namespace das {
 
 class ChangesView;
@@ -36,8 +34,6 @@ public:
     ReviewTabs &tabs() const { return *m_tabs; }
     /// Returns the titles of those of the view's own tabs that have something to show.
     QMap<ReviewTab, QString> tabTitles() const;
-    /// Returns the link "Export drawing...". The caller must add it to a layout.
-    QPushButton *exportButton() const;
 
     /// Shows the current plan and `comparison`. `nextSteps` are shown below a change.
     void refresh(const ComparisonState &comparison, const NextSteps &nextSteps);

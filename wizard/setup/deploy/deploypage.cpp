@@ -18,6 +18,7 @@
 #include "setup/deploy/readinesspanel.h"
 #include "setup/deploy/resultview.h"
 #include "setup/deploy/reviewarea.h"
+#include "setup/diagram/exportlinks.h"
 
 #include <QHBoxLayout>
 #include <QHideEvent>
@@ -83,7 +84,7 @@ void DeployPage::arrangeWidgets()
             body()->addWidget(view, 1);
     }
     body()->addStretch();
-    headerButtonLayout()->addWidget(m_review->view().exportButton(), 0, Qt::AlignTop);
+    headerButtonLayout()->addWidget(m_review->exportLinks(), 0, Qt::AlignTop);
     headerButtonLayout()->addWidget(m_resultView->returnButton(), 0, Qt::AlignTop);
 }
 
@@ -229,7 +230,8 @@ void DeployPage::testConnections()
 {
     if (phase() == DeployPhase::Writing || phase() == DeployPhase::Asking)
         return; // The footer says what the run is doing or waiting for.
-    if (m_review->view().tabs().current() == ReviewTab::Files) // This tab hides the results.
+                // These tabs hide the results.
+    if (QList{ReviewTab::Files, ReviewTab::Network}.contains(m_review->view().tabs().current()))
         m_review->view().tabs().choose(m_review->view().describesChange() ? ReviewTab::Change
                                                                           : ReviewTab::Drawing);
     session().connectionTests().start();
@@ -448,7 +450,7 @@ void DeployPage::refresh()
     else
         showHeaderOfRun();
     const bool showsReview = isReviewing || isAsking;
-    m_review->view().exportButton()->setVisible(isReviewing);
+    m_review->exportLinks()->setVisible(isReviewing);
     m_review->setVisible(showsReview);
     m_deployMethodChooser->setVisible(isReviewing);
     m_run->setVisible(phase() == DeployPhase::Writing);

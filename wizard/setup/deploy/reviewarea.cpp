@@ -1,6 +1,8 @@
 #include "setup/deploy/reviewarea.h"
 
+#include "base/support/languages.h"
 #include "frame/session/connectiontests.h"
+#include "frame/session/sessioninput.h"
 #include "frame/widgets/controls.h"
 #include "frame/widgets/screenreader.h"
 #include "setup/changes/changetexts.h"
@@ -9,7 +11,11 @@
 #include "setup/deploy/deploypage.h"
 #include "setup/deploy/deployrisks.h"
 #include "setup/deploy/missingview.h"
+#include "setup/deploy/networkpanel.h"
 #include "setup/deploy/readinesspanel.h"
+#include "setup/diagram/diagramview.h"
+#include "setup/diagram/exportlinks.h"
+#include "setup/diagram/plandrawing.h"
 
 #include <QBoxLayout>
 
@@ -36,6 +42,19 @@ QList<CheckRow> rowsForSteps(const ClusterPlan &plan, const std::optional<Remain
     return rows;
 }
 
+ReviewExportRequest reviewToExport(const PlanSession &session, const DeployTarget &target)
+{
+    ReviewExportRequest request{.input = deploymentInputFromSession(session)};
+    if (const Review *review = target.comparison().review) {
+        const EnglishTextScope english;
+        request.handover = target.plannedHandover().value_or(RunbookDetails());
+        if (!review->isFilesOnly)
+            request.linesOfRun = review->summary();
+    }
+    request.handover.readiness = target.readiness();
+    return request;
+}
+
 } // namespace
 
 ReviewArea::ReviewArea(PlanSession &session, PlanPage &page, QWidget *folderTable)
@@ -45,12 +64,17 @@ ReviewArea::ReviewArea(PlanSession &session, PlanPage &page, QWidget *folderTabl
       m_missing(new MissingView(session, page)),
       m_details(new CheckList(u"reviewDetails"_s, tr("Details"))),
       m_panel(new ReadinessPanel(session, page, *m_missing)),
+      m_network(new PlanDrawing(session, page, layoutNetwork, u"networkView"_s)),
+      m_networkPanel(new NetworkPanel(session, page)),
+      m_exportLinks(new ExportLinks(session, page)),
       m_consentList(new CheckList(u"runConsents"_s, tr("Confirmations"))),
       m_consents(new DeployRisks(*m_consentList)),
       m_notice(new CheckList(u"reviewNotice"_s, tr("Notice")))
 {
     ReviewTabs &tabs = m_view->tabs();
     tabs.setContent(ReviewTab::Missing, m_missing);
+    tabs.setContent(ReviewTab::Network, m_network);
+    m_network->view()->setAccessibleName(tr("Drawing of the network"));
     tabs.setContent(ReviewTab::Folders, inScrollArea(folderTable));
     tabs.setContent(ReviewTab::Details, inScrollArea(m_details));
     auto *columns = newLayout<QHBoxLayout>(this, 2.0 / 3);
@@ -60,6 +84,9 @@ ReviewArea::ReviewArea(PlanSession &session, PlanPage &page, QWidget *folderTabl
     mainColumn->addWidget(m_consentList);
     mainColumn->addWidget(m_notice);
     columns->addWidget(m_panel);
+    columns->addWidget(m_networkPanel);
+    m_networkPanel->setFixedWidth(m_panel->width());
+    m_networkPanel->hide();
     showNotice({});
     connect(&tabs, &ReviewTabs::chosen, this, &ReviewArea::changed);
     connect(m_missing, &MissingView::changed, this, &ReviewArea::changed);
@@ -103,7 +130,19 @@ void ReviewArea::refresh(DeployTarget &target)
     m_details->setRows(m_panel->detailedRows());
     showConsents(m_consents->rowsFor(target.isAlreadyDeployed() ? Review() : target.review()));
     offerTabs(target);
-    m_panel->setVisible(m_view->tabs().current() != ReviewTab::Files); // A diff needs the room.
+    const ReviewTab tab = m_view->tabs().current();
+    const bool showsNetwork = tab == ReviewTab::Network;
+    if (showsNetwork) {
+        m_network->reload(std::nullopt);
+        m_networkPanel->refresh();
+    }
+    // One panel goes before the other comes. Both together would move the tabs during a click.
+    if (!showsNetwork)
+        m_networkPanel->hide();
+    m_panel->setVisible(!showsNetwork && tab != ReviewTab::Files); // A diff needs the room.
+    m_networkPanel->setVisible(showsNetwork);
+    m_exportLinks->setDiagramLayout(showsNetwork ? layoutNetwork : layoutTopology);
+    m_exportLinks->setReviewSource([this, &target] { return reviewToExport(m_session, target); });
 }
 
 void ReviewArea::offerTabs(const DeployTarget &target)
@@ -111,6 +150,8 @@ void ReviewArea::offerTabs(const DeployTarget &target)
     QMap<ReviewTab, QString> titles = m_view->tabTitles();
     if (const int count = m_missing->count(); count > 0 || m_missing->isInUse())
         titles.insert(ReviewTab::Missing, tr("Missing: %1").arg(count));
+    if (m_session.profile() != nullptr)
+        titles.insert(ReviewTab::Network, tr("Network"));
     if (target.hasTable())
         titles.insert(ReviewTab::Folders, tr("Folders"));
     if (!m_details->rows().isEmpty())
@@ -147,6 +188,7 @@ void ReviewArea::showQuestion(const RunQuestion &question)
     reset(); // What the user has confirmed so far applied to another review.
     m_view->showQuestion(question);
     m_panel->hide();
+    m_networkPanel->hide();
     showConsents(m_consents->rowsFor(question.review));
 }
 

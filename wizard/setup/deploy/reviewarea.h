@@ -7,7 +7,10 @@ namespace das {
 
 class DeployRisks;
 class DeployTarget;
+class ExportLinks;
 class MissingView;
+class NetworkPanel;
+class PlanDrawing;
 class PlanPage;
 class PlanSession;
 class ReadinessPanel;
@@ -25,6 +28,8 @@ public:
     ReviewArea(PlanSession &session, PlanPage &page, QWidget *folderTable);
 
     ReviewView &view() const { return *m_view; }
+    /// Returns the links for the exports. The caller must add them to a layout.
+    ExportLinks *exportLinks() const { return m_exportLinks; }
     const MissingView &missing() const { return *m_missing; }
     const ReadinessPanel &panel() const { return *m_panel; }
 
@@ -65,6 +70,9 @@ private:
     MissingView *m_missing;
     CheckList *m_details; ///< The rows of the panel that need more room than a line.
     ReadinessPanel *m_panel;
+    PlanDrawing *m_network;
+    NetworkPanel *m_networkPanel;
+    ExportLinks *m_exportLinks;
     CheckList *m_consentList;
     DeployRisks *m_consents;
     CheckList *m_notice;

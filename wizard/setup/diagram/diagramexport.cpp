@@ -1,7 +1,6 @@
 #include "setup/diagram/diagramexport.h"
 
 #include "setup/diagram/diagrampainter.h"
-#include "setup/drawing/topologylayout.h"
 #include "setup/drawing/topologysvg.h"
 
 #include <QBuffer>
@@ -28,7 +27,7 @@ QByteArray renderAsPng(const DiagramExportData &exportData)
 {
     const TextMeasure measure = diagramTextMeasure(exportData.font);
     const TopologyDiagram page = withHeading(
-        layoutTopology(exportData.plan, exportData.profile, exportData.state, {measure}),
+        exportData.layout(exportData.plan, exportData.profile, exportData.state, {measure}),
         exportTitle(exportData), measure);
     QImage image((page.bounds.size() * kPngPixelsPerDrawingUnit).toSize(), QImage::Format_RGB32);
     image.setDotsPerMeterX(kPngDotsPerMetre);
@@ -54,8 +53,9 @@ QString exportFileSuffix(ExportFormat format)
 QByteArray renderExport(ExportFormat format, const DiagramExportData &exportData)
 {
     return format == ExportFormat::Svg
-               ? topologySvg(layoutTopology(exportData.plan, exportData.profile, exportData.state),
-                             exportTitle(exportData))
+               ? topologySvg(
+                     exportData.layout(exportData.plan, exportData.profile, exportData.state, {}),
+                     exportTitle(exportData))
                : renderAsPng(exportData);
 }
 

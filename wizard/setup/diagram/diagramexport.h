@@ -1,6 +1,7 @@
 #pragma once
 
 #include "setup/drawing/diagramheading.h"
+#include "setup/drawing/networklayout.h"
 
 #include <QFont>
 
@@ -20,6 +21,7 @@ struct DiagramExportData {
     QString clusterName;
     QFont font;
     QString generatedByText = {}; ///< The program name and export date to print; may be empty.
+    DiagramLayout layout = layoutTopology;
 };
 
 /// Renders the cluster diagram as a file in `format`. The output is reproducible.

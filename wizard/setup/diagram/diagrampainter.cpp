@@ -47,7 +47,12 @@ void paintDiagramBox(QPainter &painter, const DiagramBox &box, const DiagramAppe
 void paintDiagramArrow(QPainter &painter, const DiagramArrow &arrow,
                        const DiagramAppearance &appearance)
 {
-    painter.setPen(QPen(appearance.colour(arrow.colour), arrow.width));
+    QPen pen(appearance.colour(arrow.colour), arrow.width);
+    if (arrow.isDashed) {
+        pen.setCapStyle(Qt::FlatCap);
+        pen.setDashPattern({kDiagramDashPattern.begin(), kDiagramDashPattern.end()});
+    }
+    painter.setPen(pen);
     painter.drawLine(arrow.start, arrow.shaftEnd());
     painter.setPen(Qt::NoPen);
     painter.setBrush(appearance.colour(arrow.colour));

@@ -81,7 +81,9 @@ void scrollToRange(QScrollBar &bar, int first, int last)
 
 } // namespace
 
-DiagramView::DiagramView() : m_toolBar(new QWidget(this))
+DiagramView::DiagramView(DiagramLayout diagramLayout)
+    : m_diagramLayout(diagramLayout),
+      m_toolBar(new QWidget(this))
 {
     QAccessible::installFactory(createAccessibleDiagram);
     setAccessibleName(tr("Drawing of the cluster"));
@@ -120,7 +122,7 @@ void DiagramView::fillWindow()
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(accessibleName());
     dialog->setGeometry(window()->geometry());
-    auto *view = new DiagramView;
+    auto *view = new DiagramView(m_diagramLayout);
     (new QHBoxLayout(dialog))->addWidget(view);
     m_largeView = view;
     view->setObjectName(u"largeDiagramView"_s);
@@ -176,9 +178,10 @@ void DiagramView::relayout()
 {
     m_availableWidth = availableWidth();
     // The selected node keeps its card when its state becomes that of the others.
-    m_diagram = layoutTopology(m_plan, m_profile, m_state,
-                               {diagramTextMeasure(font()),
-                                m_unfoldedIds + QSet<QString>{m_selectedCardId}, m_availableWidth});
+    m_diagram =
+        m_diagramLayout(m_plan, m_profile, m_state,
+                        {diagramTextMeasure(font()),
+                         m_unfoldedIds + QSet<QString>{m_selectedCardId}, m_availableWidth});
     const QList<DiagramBox> previousCards = std::exchange(m_cards, m_diagram.boxes);
     m_cards.removeIf([](const DiagramBox &box) { return box.kind != BoxKind::Card; });
     setAccessibleDescription(tr("Use the arrow keys to select a node or a service.") + u' ' +

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "setup/drawing/topologylayout.h"
+#include "setup/drawing/networklayout.h"
 
 #include <QAbstractScrollArea>
 #include <QPointer>
@@ -17,7 +17,7 @@ class DiagramView : public QAbstractScrollArea {
     Q_OBJECT
 
 public:
-    DiagramView();
+    explicit DiagramView(DiagramLayout diagramLayout = layoutTopology);
 
     /// Draws `plan` with `state`. The selection is kept if the new drawing has a card with that ID.
     /// `profile` is nullptr if the product is not supported.
@@ -80,6 +80,7 @@ private:
     void announceChangedCardLabels(const QList<DiagramBox> &previousCards);
     void announceFocusedCard();
 
+    DiagramLayout m_diagramLayout;
     ClusterPlan m_plan;
     const ProductProfile *m_profile = nullptr;
     TopologyState m_state;

@@ -4,6 +4,7 @@
 /// Declares the checks, error messages and report helpers that the connection tests for MySQL,
 /// PostgreSQL, SQL Server and Oracle share.
 
+#include "base/plan/tlspolicy.h"
 #include "base/support/result.h"
 #include "setup/services/probe.h"
 #include "setup/services/probesocket.h"
@@ -49,12 +50,8 @@ std::unexpected<Error> failWithConnectionError(const ProbeError &fault);
 /// Describes whether the JDBC driver encrypts the connection, as set by JDBC URL parameters such as
 /// useSSL.
 struct TlsMode {
-    enum class Policy : quint8 {
-        NeverEncrypt,
-        /// Encrypts if the server supports TLS. Applies if the JDBC URL has no TLS parameter.
-        EncryptIfOffered,
-        AlwaysEncrypt,
-    };
+    using Policy = TlsPolicy;
+
     Policy policy = Policy::EncryptIfOffered;
     /// True if the JDBC URL explicitly turns TLS on or off, false if the driver's default applies.
     bool isSetInUrl = false;

@@ -40,23 +40,20 @@ TlsMode mySqlTlsMode(const QString &urlOptions, bool isConnectorJ5)
         return value == "false"_L1 || value == "no"_L1;
     };
     const QString sslMode = urlOption(urlOptions, u"sslMode"_s).toUpper();
+    const TlsPolicy policy = mySqlTlsPolicy(urlOptions);
     // The sslMode parameter of Connector/J 8 takes precedence over the older TLS parameters.
     if (!sslMode.isEmpty()) {
         const bool verifies = sslMode.startsWith("VERIFY"_L1);
-        return {sslMode == "DISABLED"_L1    ? TlsMode::Policy::NeverEncrypt
-                : sslMode == "PREFERRED"_L1 ? TlsMode::Policy::EncryptIfOffered
-                                            : TlsMode::Policy::AlwaysEncrypt,
-                true, verifies, verifies && !sslMode.endsWith("CA"_L1), mySqlTrustFile(urlOptions)};
+        return {policy, true, verifies, verifies && !sslMode.endsWith("CA"_L1),
+                mySqlTrustFile(urlOptions)};
     }
-    if (isOff(u"useSSL"_s))
-        return {TlsMode::Policy::NeverEncrypt, true, false};
+    if (policy == TlsPolicy::NeverEncrypt)
+        return {policy, true, false};
     const bool isUseSslSet = !urlOption(urlOptions, u"useSSL"_s).isEmpty();
     const bool isVerificationOn = isOn(u"verifyServerCertificate"_s);
     const bool isVerificationOff =
         isOff(u"verifyServerCertificate"_s) || isOn(u"trustServerCertificate"_s);
-    const bool isTlsRequired = isOn(u"requireSSL"_s) || isVerificationOn;
-    return {isTlsRequired ? TlsMode::Policy::AlwaysEncrypt : TlsMode::Policy::EncryptIfOffered,
-            isUseSslSet || isTlsRequired,
+    return {policy, isUseSslSet || policy == TlsPolicy::AlwaysEncrypt,
             isVerificationOn || (isConnectorJ5 && isUseSslSet && !isVerificationOff), false,
             mySqlTrustFile(urlOptions)};
 }

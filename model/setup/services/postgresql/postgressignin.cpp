@@ -244,20 +244,14 @@ TlsMode postgresTlsMode(const QString &urlOptions)
     if (const QString defaultFile = QDir::homePath() + u"/.postgresql/root.crt"_s;
         trustFile.isEmpty() && QFileInfo::exists(defaultFile))
         trustFile = defaultFile;
+    const TlsPolicy policy = postgresTlsPolicy(urlOptions);
     if (sslMode.isEmpty()) {
-        const QStringList parameters = urlOptions.toLower().split(u'&');
-        const bool isSslOn = urlOption(urlOptions, u"ssl"_s).toLower() == "true"_L1 ||
-                             parameters.contains("ssl"_L1) || parameters.contains("ssl="_L1);
+        const bool isSslOn = policy == TlsPolicy::AlwaysEncrypt;
         const bool verifies =
             isSslOn && !urlOption(urlOptions, u"sslfactory"_s).contains("NonValidating"_L1);
-        return {isSslOn ? TlsMode::Policy::AlwaysEncrypt : TlsMode::Policy::EncryptIfOffered,
-                isSslOn, verifies, verifies, trustFile};
+        return {policy, isSslOn, verifies, verifies, trustFile};
     }
-    const bool isTlsOptional = sslMode == "allow"_L1 || sslMode == "prefer"_L1;
-    return {sslMode == "disable"_L1 ? TlsMode::Policy::NeverEncrypt
-            : isTlsOptional         ? TlsMode::Policy::EncryptIfOffered
-                                    : TlsMode::Policy::AlwaysEncrypt,
-            true, sslMode.startsWith("verify"_L1), sslMode == "verify-full"_L1, trustFile};
+    return {policy, true, sslMode.startsWith("verify"_L1), sslMode == "verify-full"_L1, trustFile};
 }
 
 PostgresHandshakeResult performPostgresHandshake(ProbeRun &run, const DatabaseConnection &server,

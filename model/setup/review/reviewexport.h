@@ -1,0 +1,24 @@
+#pragma once
+
+/// \file
+/// Gathers what this computer knows for the page of output/reviewpage.h. `das-setup diagram` and
+/// the window both export that page with this function.
+
+#include "setup/change/deploymentinput.h"
+#include "setup/output/handover.h"
+
+namespace das {
+
+struct ReviewExportRequest {
+    DeploymentInput input; ///< Its product must be supported. It needs no password, pack or key.
+    /// Without RunbookDetails::changes, the plan is compared with DeploymentInput::previousZip, or
+    /// else with the written folders.
+    RunbookDetails handover = {};
+    QStringList linesOfRun = {}; ///< See ReviewPageDetails::linesOfRun.
+};
+
+/// Returns the page. The function blocks on file access. It fails if the previous zip is of no use,
+/// or if the plan has an error that blocks PlanUse::Operation, such as a password in a URL.
+Result<QByteArray> exportReview(const ReviewExportRequest &request);
+
+} // namespace das
