@@ -38,22 +38,23 @@ ClusterChange changeBetweenPlans(const ClusterPlan &plan,
 }
 
 /// Sets the changes of `details`, and says what they could not take into account.
-Result<> findChanges(const DeploymentInput &input, ReviewPageDetails &details)
+void findChanges(const DeploymentInput &input, const EarlierBundles &earlier,
+                 ReviewPageDetails &details)
 {
     QList<ClusterChange> &changes = details.handover.changes;
-    if (const Result<BundleReview> review = reviewBundles(input, {})) {
+    const bool hasFilesToCompare = earlier.newest || mayBeImported(input.plan);
+    if (const Result<BundleReview> review =
+            hasFilesToCompare ? reviewBundles(input, {}) : fail({})) {
         changes = review->changes;
         if (!review->missingPasswords.names.isEmpty() && !changes.last().isFirstInstallation())
             details.unknowns.append(
                 u"The page was made without the passwords, so it cannot tell whether the change includes a new one."_s);
-        return {};
+        return;
     }
-    return readEarlierBundles(input, {}).transform([&](const EarlierBundles &earlier) {
-        changes = {changeBetweenPlans(input.plan, earlier.newest)};
-        if (changes.last().earlierPlan)
-            details.unknowns.append(
-                u"Without the product pack, the jars or the key, only the two plans were compared. It is not known whether a password, the key or a jar changes, and the steps assume that every node restarts."_s);
-    });
+    changes = {changeBetweenPlans(input.plan, earlier.newest)};
+    if (changes.last().earlierPlan)
+        details.unknowns.append(
+            u"Without the product pack, the jars or the key, only the two plans were compared. It is not known whether a password, the key or a jar changes, and the steps assume that every node restarts."_s);
 }
 
 } // namespace
@@ -79,12 +80,15 @@ Result<QByteArray> exportReview(const ReviewExportRequest &request)
     if (details.issues.removeIf(isAboutMissingFile) > 0 || !inspection.files.source)
         details.unknowns.append(
             u"The product pack, a jar or the keystore could not be read on the author's computer, so its issues are not known."_s);
-    const Result<> found = details.handover.changes.isEmpty() && details.linesOfRun.isEmpty()
-                               ? findChanges(input, details)
-                               : Result<>();
+    if (details.handover.changes.isEmpty() && details.linesOfRun.isEmpty()) {
+        const Result<EarlierBundles> earlier = readEarlierBundles(input, {});
+        if (!earlier)
+            return std::unexpected(earlier.error());
+        findChanges(input, *earlier, details);
+    }
     if (!details.handover.changes.isEmpty() && !input.reason.isEmpty())
         details.handover.changes.last().reason = input.reason;
-    return found.transform([&] { return reviewPage(*input.profile, input.plan, details); });
+    return reviewPage(*input.profile, input.plan, details);
 }
 
 } // namespace das

@@ -156,6 +156,10 @@ private:
         }
         QTRY_VERIFY_WITH_TIMEOUT(m_driver->isNextEnabled(), kTimeoutMs);
         m_driver->saveScreenshot(screenshotName);
+        const QString page = m_driver->dialogs().path = m_cluster.path(screenshotName + u".html"_s);
+        m_driver->click(u"reviewExportButton"_s);
+        QTRY_VERIFY(readFile(page).value_or(QByteArray()).contains(task.toUtf8()));
+        QVERIFY(!readFile(page).value().contains("Passw0rd"));
         m_driver->dialogs().confirmationQuestions.clear();
         m_driver->dialogs().shouldAcceptQuestions = false;
         m_driver->next();
