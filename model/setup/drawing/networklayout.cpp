@@ -14,7 +14,7 @@ namespace {
 constexpr qreal kLinkLength = 112;
 constexpr qreal kLinkLabelInset = 6;
 constexpr qreal kPeerGap = 10;
-constexpr qreal kMinimumServiceWidth = 190;
+constexpr qreal kMinimumServiceWidth = 170;
 constexpr qreal kMaximumServiceWidth = 330;
 constexpr qreal kPreferredFrameWidth = 320;
 constexpr qreal kMaximumFrameWidth = 460;
