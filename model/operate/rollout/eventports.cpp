@@ -58,7 +58,9 @@ QStringList deployedEventPorts(const Rollout &run, const NodePlan &node)
     for (const InstalledBundle &bundle : bundles) {
         const std::optional<ClusterPlan> plan =
             names.contains(bundle.name) ? readStoredPlan(bundle.plan) : std::nullopt;
-        if (const NodePlan *deployed = plan ? findSameNode(*plan, node) : nullptr)
+        if (!plan)
+            continue;
+        if (const NodePlan *deployed = findSameNode(*plan, node))
             ports += eventPortsOf(PortAllocator(*plan, run.input.profile), *deployed);
     }
     return ports;

@@ -74,6 +74,15 @@ void showReportOnDiagramElement(DiagramElementState &element, const ProbeReport 
     element.mark = std::max(element.mark, mark);
 }
 
+void addFactsToElement(DiagramElementState &element, const ProbeFacts &facts)
+{
+    if (element.product.isEmpty())
+        element.product = facts.product;
+    // Only the nodes' own driver proves that they encrypt.
+    if (facts.isEncrypted && (facts.wasDriverRun || !*facts.isEncrypted))
+        element.isEncrypted = element.isEncrypted.value_or(true) && *facts.isEncrypted;
+}
+
 /// Shows the worst result of the ZooKeeper servers on the card of the quorum. The card is green
 /// only if every server has passed.
 void showZooKeeperResultsInDiagram(TopologyState &state,
@@ -152,15 +161,8 @@ TopologyState applyProbeReports(TopologyState state, const ClusterPlan &plan,
         element.reachable = element.reachable && !isUnreachable(target.reports);
         if (element.version.isEmpty())
             element.version = findServerVersion(target.reports);
-        for (const ProbeReport &report : target.reports) {
-            if (element.product.isEmpty())
-                element.product = report.facts.product;
-            // Only the nodes' own driver proves that they encrypt.
-            if (report.facts.isEncrypted &&
-                (report.facts.wasDriverRun || !*report.facts.isEncrypted))
-                element.isEncrypted =
-                    element.isEncrypted.value_or(true) && *report.facts.isEncrypted;
-        }
+        for (const ProbeReport &report : target.reports)
+            addFactsToElement(element, report.facts);
         if (target.service == ServiceId::ZooKeeper)
             zooKeeperServers.append(target);
     }
