@@ -88,6 +88,11 @@ ReviewTabs::ReviewTabs() : m_bar(new UnderlinedTabBar)
     setFocusProxy(m_bar);
 }
 
+QWidget *ReviewTabs::bar() const
+{
+    return m_bar;
+}
+
 void ReviewTabs::setContent(ReviewTab tab, QWidget *content)
 {
     m_contents.insert(tab, content);

@@ -20,6 +20,8 @@ class ReviewTabs : public QWidget {
 public:
     ReviewTabs();
 
+    /// Returns the row of titles. The owner may move it into a layout that has more room.
+    QWidget *bar() const;
     /// Adopts `content` as the widget of `tab`.
     void setContent(ReviewTab tab, QWidget *content);
     QWidget *content(ReviewTab tab) const { return m_contents.value(tab); }

@@ -77,7 +77,11 @@ ReviewArea::ReviewArea(PlanSession &session, PlanPage &page, QWidget *folderTabl
     m_network->view()->setAccessibleName(tr("Drawing of the network"));
     tabs.setContent(ReviewTab::Folders, inScrollArea(folderTable));
     tabs.setContent(ReviewTab::Details, inScrollArea(m_details));
-    auto *columns = newLayout<QHBoxLayout>(this, 2.0 / 3);
+    // The titles span the panel too, so they fit into a small window and never move.
+    auto *rows = newLayout<QVBoxLayout>(this, 2.0 / 3);
+    rows->addWidget(tabs.bar());
+    auto *columns = newLayout<QHBoxLayout>(nullptr, 2.0 / 3);
+    rows->addLayout(columns, 1);
     auto *mainColumn = newLayout<QVBoxLayout>();
     columns->addLayout(mainColumn, 1);
     mainColumn->addWidget(m_view, 1);
@@ -136,9 +140,6 @@ void ReviewArea::refresh(DeployTarget &target)
         m_network->reload(std::nullopt);
         m_networkPanel->refresh();
     }
-    // One panel goes before the other comes. Both together would move the tabs during a click.
-    if (!showsNetwork)
-        m_networkPanel->hide();
     m_panel->setVisible(!showsNetwork && tab != ReviewTab::Files); // A diff needs the room.
     m_networkPanel->setVisible(showsNetwork);
     m_exportLinks->setDiagramLayout(showsNetwork ? layoutNetwork : layoutTopology);
