@@ -10,7 +10,8 @@
 namespace das {
 
 struct ReviewExportRequest {
-    DeploymentInput input; ///< Its product must be supported. It needs no password, pack or key.
+    /// The plan, whose product must be supported. The export needs no password, pack or key.
+    DeploymentInput input;
     /// Without RunbookDetails::changes, the plan is compared with DeploymentInput::previousZip, or
     /// else with the written folders.
     RunbookDetails handover = {};

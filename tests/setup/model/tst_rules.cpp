@@ -224,7 +224,8 @@ void TestRules::each_mistake_is_reported_and_its_fix_resolves_it()
     lines.removeAll(u"hint pack.unseen nodes"_s);       // Every imported cluster gets this one.
     if (!line.contains("cluster.receiver.sessions"_L1)) // Every pair of IS Analytics gets this one.
         lines.removeAll(u"warning cluster.receiver.sessions nodes"_s);
-    if (line.contains("spark.symbolic-link.shared"_L1)) // Its analyzers must share a host.
+    // To provoke the hint about the link, that row puts both analyzers on one host.
+    if (line.contains("spark.symbolic-link.shared"_L1))
         lines.removeAll(u"warning host.whole-role nodes/3/ip"_s);
     QCOMPARE(lines, QStringList{line});
 

@@ -11,8 +11,8 @@ class MaskedField;
 class PlanSession;
 
 /// A popover that asks for a service's new password, which the next deployment gives to the nodes.
-/// It tests nothing, because the server must keep the old password until all nodes have stopped
-/// (facts: databases, a changed password).
+/// The popover runs no connection test, because the server must keep the old password until all
+/// nodes have stopped (facts: databases, a changed password).
 class PasswordChange : public Popover {
     Q_OBJECT
 
