@@ -14403,10 +14403,6 @@
         <translation>ينتظر النسخ</translation>
     </message>
     <message>
-        <source>The data was not copied</source>
-        <translation>لم تُنسخ البيانات</translation>
-    </message>
-    <message>
         <source>Are the publishers paused?</source>
         <translation>هل الناشرون متوقفون مؤقتًا؟</translation>
     </message>
@@ -14773,6 +14769,10 @@
     <message>
         <source>Hazelcast and Spark ask for a password, but the HA mode has none.</source>
         <translation>يطلب Hazelcast وSpark كلمة مرور، أما وضع HA فليست له كلمة مرور.</translation>
+    </message>
+    <message>
+        <source>The copy of the data was not confirmed</source>
+        <translation>لم يُؤكَّد نسخ البيانات</translation>
     </message>
 </context>
 <context>

@@ -14195,10 +14195,6 @@
         <translation>wartet auf die Kopie</translation>
     </message>
     <message>
-        <source>The data was not copied</source>
-        <translation>Die Daten wurden nicht kopiert</translation>
-    </message>
-    <message>
         <source>Are the publishers paused?</source>
         <translation>Sind die Publisher angehalten?</translation>
     </message>
@@ -14565,6 +14561,10 @@
     <message>
         <source>Hazelcast and Spark ask for a password, but the HA mode has none.</source>
         <translation>Hazelcast und Spark verlangen ein Passwort, der HA-Modus hat keines.</translation>
+    </message>
+    <message>
+        <source>The copy of the data was not confirmed</source>
+        <translation>Die Kopie der Daten wurde nicht bestätigt</translation>
     </message>
 </context>
 <context>

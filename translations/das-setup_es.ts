@@ -14195,10 +14195,6 @@
         <translation>espera la copia</translation>
     </message>
     <message>
-        <source>The data was not copied</source>
-        <translation>Los datos no se copiaron</translation>
-    </message>
-    <message>
         <source>Are the publishers paused?</source>
         <translation>¿Están pausados los publicadores?</translation>
     </message>
@@ -14565,6 +14561,10 @@
     <message>
         <source>Hazelcast and Spark ask for a password, but the HA mode has none.</source>
         <translation>Hazelcast y Spark piden una contraseña, pero el modo HA no tiene ninguna.</translation>
+    </message>
+    <message>
+        <source>The copy of the data was not confirmed</source>
+        <translation>No se confirmó la copia de los datos</translation>
     </message>
 </context>
 <context>

@@ -14195,10 +14195,6 @@
         <translation>aguarda a cópia</translation>
     </message>
     <message>
-        <source>The data was not copied</source>
-        <translation>Os dados não foram copiados</translation>
-    </message>
-    <message>
         <source>Are the publishers paused?</source>
         <translation>Os publicadores estão pausados?</translation>
     </message>
@@ -14565,6 +14561,10 @@
     <message>
         <source>Hazelcast and Spark ask for a password, but the HA mode has none.</source>
         <translation>O Hazelcast e o Spark pedem uma senha, mas o modo HA não tem nenhuma.</translation>
+    </message>
+    <message>
+        <source>The copy of the data was not confirmed</source>
+        <translation>A cópia dos dados não foi confirmada</translation>
     </message>
 </context>
 <context>

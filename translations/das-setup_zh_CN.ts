@@ -14143,10 +14143,6 @@
         <translation>正在等待复制</translation>
     </message>
     <message>
-        <source>The data was not copied</source>
-        <translation>数据未复制</translation>
-    </message>
-    <message>
         <source>Are the publishers paused?</source>
         <translation>发布端是否已暂停？</translation>
     </message>
@@ -14513,6 +14509,10 @@
     <message>
         <source>Hazelcast and Spark ask for a password, but the HA mode has none.</source>
         <translation>Hazelcast 和 Spark 需要密码，但 HA 模式没有密码。</translation>
+    </message>
+    <message>
+        <source>The copy of the data was not confirmed</source>
+        <translation>数据复制未得到确认</translation>
     </message>
 </context>
 <context>

@@ -74,7 +74,7 @@ void awaitCopies(Rollout &run)
     if (!run.callbacks.askInPause(
             lines.join(u'\n'),
             Text::tr("Is it done? Otherwise the nodes start with their previous files.")))
-        run.fail(firstNode, {.cause = Text::tr("The data was not copied")});
+        run.fail(firstNode, {.cause = Text::tr("The copy of the data was not confirmed")});
 }
 
 } // namespace das

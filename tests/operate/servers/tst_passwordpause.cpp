@@ -152,7 +152,7 @@ class TestPasswordPause : public QObject {
         const auto hasMoved = [this] { return datasources().contains("moved_users"); };
         QVERIFY(
             run(DeploymentKind::Deploy, kOldPassword, {{.passwordOnServer = {}, .goesOn = false}})
-                .contains("was not copied"_L1));
+                .contains("was not confirmed"_L1));
         QVERIFY(m_tasks.value(0).contains(u'/' + kCopyScriptFileName));
         QVERIFY(!hasMoved());
         verifyNodeRunsWith(kOldPassword);
