@@ -75,17 +75,28 @@ acquire_lock() {
     fi && say "$run_by" >"$run_lock/$run_id"
 }
 
-release_lock() {
-    umask 077
-    run_lock=$state_folder/deployment-lock
+record_end_of_run() { # IS-FINISHED
     if [ "$1" = 1 ]; then
         verify_deployment_lock
         append_history_entry "$records${deployment:+finished=$deployment}"
         flush_to_disk
     fi
     [ -z "$operation" ] || [ ! -e "$run_lock/$run_id" ] || record_operation
-    [ ! -e "$run_lock/$run_id" ] || rm -rf -- "$state_folder"/bundle.* "${run_lock:?}/$run_id" # A killed run leaves its bundle.
-    rmdir -- "$run_lock" 2>/dev/null || :
+}
+
+# Also removes the state folder if nothing else is in it. A killed run leaves its bundle there.
+remove_lock() {
+    run_lock=$state_folder/deployment-lock
+    [ ! -e "$run_lock/$run_id" ] || rm -rf -- "$state_folder"/bundle.* "${run_lock:?}/$run_id"
+    rmdir -- "$run_lock" "$state_folder" 2>/dev/null || :
+}
+
+# The lock goes even if a full disk refuses the history, from which the next run learns that this one has not finished.
+release_lock() { # IS-FINISHED
+    umask 077
+    run_lock=$state_folder/deployment-lock
+    trap remove_lock EXIT
+    record_end_of_run "$1"
 }
 
 run_lock() {
@@ -98,7 +109,11 @@ run_lock() {
 
 run_unlock() {
     locate_folder
-    [ -n "$is_missing" ] || call_as_owner release_lock "$is_finished"
+    if [ -z "$is_missing" ]; then
+        call_as_owner release_lock "$is_finished"
+    elif [ -d "$home" ]; then
+        call_as_owner remove_lock
+    fi
 }
 
 remove_undone_files() {

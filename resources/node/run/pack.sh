@@ -152,11 +152,17 @@ delete_unchanged_pack() {
         [ ! -e "$kept_backup" ] || return 1
     done
     read -r pack_checksum <"$state_folder/unpacked"
-    [ "$pack_checksum" = incomplete ] || [ "$pack_checksum" = "$(checksum_of_pack)" ] || return 1
-    # The marks of an incomplete folder come first and go last, so that the next run finishes a deletion that was killed.
-    sed '1s/.*/incomplete/' "$state_folder/unpacked" >"$state_folder/unpacked.tmp" && mv -f -- "$state_folder/unpacked.tmp" "$state_folder/unpacked" &&
-        : >"$state_folder/deleting" && delete_product && find "$state_folder/." ! -name . -prune ! -name unpacked -exec rm -rf -- {} + &&
-        rm -rf -- "$state_folder"
+    # A full disk can leave that file empty.
+    [ -e "$state_folder/deleting" ] || [ "${pack_checksum:-incomplete}" = incomplete ] || [ "$pack_checksum" = "$(checksum_of_pack)" ] || return 1
+    # The marks of an incomplete folder come first and go last, so that the next run finishes a deletion that was killed. The first
+    # mark is a renamed file, and the second is written after the product has gone, because the disk may be full.
+    { mv -f -- "$state_folder/unpacked-by" "$state_folder/deleting" 2>/dev/null || touch -- "$state_folder/deleting"; } &&
+        delete_product && find "$state_folder/." ! -name . -prune ! -name unpacked ! -name deleting -exec rm -rf -- {} + &&
+        { [ "${pack_checksum:-incomplete}" = incomplete ] || mark_pack_as_incomplete; } && rm -f -- "$state_folder/deleting" && rm -rf -- "$state_folder"
+}
+
+mark_pack_as_incomplete() {
+    sed '1s/.*/incomplete/' "$state_folder/unpacked" >"$state_folder/unpacked.tmp" && mv -f -- "$state_folder/unpacked.tmp" "$state_folder/unpacked"
 }
 
 delete_product() {
