@@ -54,10 +54,10 @@ private slots:
 
     void insert_key_adds_a_node_below_the_current_row();
     void shortcuts_duplicate_remove_and_move_nodes();
-    void typing_in_a_selection_changes_all_rows();
+    void typing_in_a_selection_changes_one_row();
     void leaving_an_editor_unchanged_changes_nothing();
-    void space_toggles_the_role_of_all_selected_rows();
-    void checkbox_click_toggles_the_role_of_all_selected_rows();
+    void space_toggles_the_role_of_one_row();
+    void checkbox_click_toggles_the_role_of_one_row();
     void fill_down_copies_or_increments_the_first_value();
     void enter_moves_to_the_cell_below();
     void out_of_range_port_is_kept_and_disables_the_next_button();
@@ -142,7 +142,7 @@ void TestNodesPage::shortcuts_duplicate_remove_and_move_nodes()
     QCOMPARE(undoStack().count(), 4);
 }
 
-void TestNodesPage::typing_in_a_selection_changes_all_rows()
+void TestNodesPage::typing_in_a_selection_changes_one_row()
 {
     table().selectRows({2, 3, 4});
     table().selectionModel()->setCurrentIndex(model().cell(2, NodeColumn::Id),
@@ -151,7 +151,7 @@ void TestNodesPage::typing_in_a_selection_changes_all_rows()
     auto *edit = m_driver->find<QLineEdit>(u"nodeCellEdit"_s);
     QTest::keyClicks(edit, u"work1"_s);
     QTest::keyClick(edit, Qt::Key_Return);
-    QTRY_COMPARE(nodeIds().mid(2, 3), (QStringList{u"work1"_s, u"work2"_s, u"work3"_s}));
+    QTRY_COMPARE(nodeIds().mid(2, 3), (QStringList{u"work1"_s, u"analyzer2"_s, u"indexer1"_s}));
     QCOMPARE(undoStack().count(), 1);
     QCOMPARE(m_driver->step(), u"nodes"_s); // Enter did not press the Next button.
 }
@@ -165,28 +165,26 @@ void TestNodesPage::leaving_an_editor_unchanged_changes_nothing()
     QCOMPARE(undoStack().count(), 0);
 }
 
-void TestNodesPage::space_toggles_the_role_of_all_selected_rows()
+void TestNodesPage::space_toggles_the_role_of_one_row()
 {
     table().selectRows({0, 1, 2});
     table().selectionModel()->setCurrentIndex(model().cell(0, NodeColumn::Indexer),
                                               QItemSelectionModel::NoUpdate);
     QTest::keyClick(&table(), Qt::Key_Space);
     for (int row = 0; row < 3; ++row)
-        QVERIFY(plan().nodes[row].roles.testFlag(Role::Indexer));
-    QVERIFY(!plan().nodes[3].roles.testFlag(Role::Indexer));
+        QCOMPARE(plan().nodes[row].roles.testFlag(Role::Indexer), row == 0);
     QCOMPARE(undoStack().count(), 1);
     QTest::keyClick(&table(), Qt::Key_Space);
-    QVERIFY(!plan().nodes[1].roles.testFlag(Role::Indexer));
+    QVERIFY(!plan().nodes[0].roles.testFlag(Role::Indexer));
 }
 
-void TestNodesPage::checkbox_click_toggles_the_role_of_all_selected_rows()
+void TestNodesPage::checkbox_click_toggles_the_role_of_one_row()
 {
     table().selectRows({3, 4});
     QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, cellCenter(4, NodeColumn::Dashboard));
-    QVERIFY(plan().nodes[3].roles.testFlag(Role::Dashboard));
+    QVERIFY(!plan().nodes[3].roles.testFlag(Role::Dashboard));
     QVERIFY(plan().nodes[4].roles.testFlag(Role::Dashboard));
     QTest::mouseClick(table().viewport(), Qt::LeftButton, {}, cellCenter(0, NodeColumn::Analyzer));
-    // A click outside the selection changes only the clicked row.
     QVERIFY(plan().nodes[0].roles.testFlag(Role::Analyzer));
     QVERIFY(!plan().nodes[0].roles.testFlag(Role::Dashboard));
     QCOMPARE(undoStack().count(), 2);

@@ -64,8 +64,7 @@ void TestNodeTableModel::model_follows_plan_changes_and_undo_data()
     addCase("all gone", [](ClusterPlan &plan) { plan.nodes.clear(); });
     addCase("moved down", [](ClusterPlan &plan) { moveRowsOneStep(plan, {0, 1}, 1); });
     addCase("moved far", [](ClusterPlan &plan) { plan.nodes.move(6, 0); });
-    addCase("values",
-            [](ClusterPlan &plan) { setCells(plan, {1, 2}, NodeColumn::Port, u"4003"_s); });
+    addCase("values", [](ClusterPlan &plan) { setCell(plan, 1, NodeColumn::Port, u"4003"_s); });
     addCase("fewer and other nodes", [](ClusterPlan &plan) { plan.nodes = {{}, {}}; });
 }
 
@@ -162,19 +161,18 @@ void TestNodeTableModel::bulk_edits_fill_and_increment_cells_data()
                             const QStringList &texts) {
         QTest::newRow(name) << change << column << texts;
     };
-    addCase("typed names count up",
-            [=](ClusterPlan &editedPlan) { setCells(editedPlan, rows, Id, u"das1"_s); }, Id,
+    const auto typeAndFill = [rows](NodeColumn column, const QString &text) -> Change {
+        return [=](ClusterPlan &editedPlan) {
+            setCell(editedPlan, 0, column, text);
+            fillDown(editedPlan, rows, column, false);
+        };
+    };
+    addCase("filled names count up from a typed one", typeAndFill(Id, u"das1"_s), Id,
             {u"das1"_s, u"das2"_s, u"das3"_s});
-    addCase("typed names jump over those of others",
-            [=](ClusterPlan &editedPlan) { setCells(editedPlan, rows, Id, u"indexer0"_s); }, Id,
+    addCase("filled names jump over those of others", typeAndFill(Id, u"indexer0"_s), Id,
             {u"indexer0"_s, u"indexer3"_s, u"indexer4"_s});
-    addCase(
-        "typed host names follow the node",
-        [=](ClusterPlan &editedPlan) { setCells(editedPlan, rows, HostName, u"receiver1.lan"_s); },
-        HostName, {u"receiver1.lan"_s, u"receiver2.lan"_s, u"analyzer1.lan"_s});
-    addCase("a typed port is the same in all",
-            [=](ClusterPlan &editedPlan) { setCells(editedPlan, rows, Port, u"4100"_s); }, Port,
-            {u"4100"_s, u"4100"_s, u"4100"_s});
+    addCase("filled host names follow a typed one", typeAndFill(HostName, u"receiver1.lan"_s),
+            HostName, {u"receiver1.lan"_s, u"receiver2.lan"_s, u"analyzer1.lan"_s});
     addCase("filled addresses count up",
             [=](ClusterPlan &editedPlan) { fillDown(editedPlan, rows, Address, false); }, Address,
             {u"192.0.2.205"_s, u"192.0.2.206"_s, u"192.0.2.207"_s});

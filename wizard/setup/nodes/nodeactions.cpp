@@ -117,7 +117,7 @@ void NodeActions::deleteSelection()
         return removeSelectedNodes();
     m_session.update(undoTextForEdit(rows), [selection](ClusterPlan &plan) {
         for (const QModelIndex &cell : selection->selectedIndexes())
-            setCells(plan, {cell.row()}, NodeTableModel::columnAt(cell.column()), {});
+            setCell(plan, cell.row(), NodeTableModel::columnAt(cell.column()), {});
     });
 }
 
@@ -164,23 +164,14 @@ void NodeActions::applyEditedCellText(int row, NodeColumn column, const QString 
         return m_session.update(tr("fill series"), [&](ClusterPlan &plan) {
             writeValuesDownColumn(plan, m_session.profile(), row, column, values);
         });
-    const QList<int> rows = rowsAffectedByEdit(row);
-    m_session.update(undoTextForEdit(rows),
-                     [&](ClusterPlan &plan) { setCells(plan, rows, column, text); });
+    m_session.update(undoTextForEdit({row}),
+                     [&](ClusterPlan &plan) { setCell(plan, row, column, text); });
 }
 
 void NodeActions::toggleRole(int row, Role role)
 {
-    const QList<int> rows = rowsAffectedByEdit(row);
-    const bool shouldEnableRole = !m_session.plan().nodes[row].roles.testFlag(role);
-    m_session.update(undoTextForEdit(rows),
-                     [&](ClusterPlan &plan) { setRole(plan, rows, role, shouldEnableRole); });
-}
-
-QList<int> NodeActions::rowsAffectedByEdit(int row) const
-{
-    const QList<int> rows = m_table.selectedRows();
-    return rows.contains(row) ? rows : QList<int>{row};
+    m_session.update(undoTextForEdit({row}),
+                     [&](ClusterPlan &plan) { plan.nodes[row].roles ^= role; });
 }
 
 QString NodeActions::undoTextForEdit(const QList<int> &rows) const

@@ -47,9 +47,6 @@ private:
     void moveRow(int from, int to);
     void applyEditedCellText(int row, NodeColumn column, const QString &text);
     void toggleRole(int row, Role role);
-    /// Returns the rows to which an edit in `row` applies: all selected rows if `row` is selected,
-    /// otherwise only `row`.
-    QList<int> rowsAffectedByEdit(int row) const;
     QString undoTextForEdit(const QList<int> &rows) const;
 
     PlanSession &m_session;

@@ -7,8 +7,8 @@ namespace das {
 
 /// Paints and edits the cells of the node table, including role check boxes and issue icons.
 ///
-/// The delegate emits signals instead of writing to the model, so that NodeActions can apply one
-/// edit to all selected rows.
+/// The delegate emits signals instead of writing to the model, because a typed range changes
+/// several rows.
 class NodeDelegate : public PlanCellDelegate {
     Q_OBJECT
 

@@ -60,25 +60,12 @@ QString nextNameInSeries(const ClusterPlan &plan, int firstRow, int row, NodeCol
 
 } // namespace
 
-void setCells(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, const QString &text)
+void setCell(ClusterPlan &plan, int row, NodeColumn column, const QString &text)
 {
-    if (rows.isEmpty())
-        return;
-    if (column == NodeColumn::Id) {
-        renameNodesInSeries(plan, rows, text.trimmed());
-        return;
-    }
-    for (int i = 0; i < rows.size(); ++i)
-        setCellText(plan.nodes[rows[i]], column,
-                    isNameOrPathColumn(column) && i > 0
-                        ? nextNameInSeries(plan, rows.first(), rows[i], column, text, i)
-                        : text);
-}
-
-void setRole(ClusterPlan &plan, const QList<int> &rows, Role role, bool hasRole)
-{
-    for (const int row : rows)
-        plan.nodes[row].roles.setFlag(role, hasRole);
+    if (column == NodeColumn::Id)
+        renameNode(plan, row, text.trimmed());
+    else
+        setCellText(plan.nodes[row], column, text);
 }
 
 void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column,
@@ -99,10 +86,7 @@ void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column,
             text = incrementedAddress(firstCellText, i);
         else if (!shouldRepeatFirstValue && isNumberColumn(column))
             text = QString::number(firstCellText.toInt() + i);
-        if (column == NodeColumn::Id)
-            renameNode(plan, rows[i], text);
-        else
-            setCellText(plan.nodes[rows[i]], column, text);
+        setCell(plan, rows[i], column, text);
     }
 }
 
@@ -173,7 +157,7 @@ void writeValuesDownColumn(ClusterPlan &plan, const ProductProfile *profile, int
 {
     const qsizetype overwrittenRowCount = std::min(values.size(), plan.nodes.size() - firstRow);
     for (int i = 0; i < overwrittenRowCount; ++i)
-        setCells(plan, {firstRow + i}, column, values[i]);
+        setCell(plan, firstRow + i, column, values[i]);
     const ClusterPlan planBeforeAddingNodes = plan;
     PortAllocator portAllocator(planBeforeAddingNodes, profile);
     for (const QString &value : values.sliced(overwrittenRowCount)) {

@@ -11,10 +11,8 @@
 
 namespace das {
 
-/// Writes `text` into `column` of all `rows`. In a column of names or paths, the text is
-/// incremented for each row: "das1", "das2", "das3". Invalid text is ignored.
-void setCells(ClusterPlan &plan, const QList<int> &rows, NodeColumn column, const QString &text);
-void setRole(ClusterPlan &plan, const QList<int> &rows, Role role, bool hasRole);
+/// Writes `text` into one cell. Invalid text is ignored.
+void setCell(ClusterPlan &plan, int row, NodeColumn column, const QString &text);
 /// Copies the value of the first row into the other `rows`. Addresses, names and numbers are
 /// incremented from row to row unless `shouldRepeatFirstValue` is true.
 void fillDown(ClusterPlan &plan, const QList<int> &rows, NodeColumn column,

@@ -43,11 +43,11 @@ void renameNodes(ClusterPlan &plan, const QList<int> &rows, const QList<NodeRow>
 {
     const QList<NodePlan> before = plan.nodes;
     for (const int row : rows)
-        setCells(plan, {row}, NodeColumn::Id, u"#%1"_s.arg(row));
+        setCell(plan, row, NodeColumn::Id, u"#%1"_s.arg(row));
     for (qsizetype i = 0; i < rows.size(); ++i) {
         const QString id = idOfNamedNode(nodes[i]);
         const QString &previousId = before[rows[i]].id;
-        setCells(plan, {rows[i]}, NodeColumn::Id, HostName(id) == previousId ? previousId : id);
+        setCell(plan, rows[i], NodeColumn::Id, HostName(id) == previousId ? previousId : id);
         if (nodes[i].name.contains(u'.'))
             plan.nodes[rows[i]].hostName = nodes[i].name;
     }

@@ -6,7 +6,6 @@
 
 #include <QHeaderView>
 #include <QKeyEvent>
-#include <QMouseEvent>
 #include <QSet>
 #include <QSignalBlocker>
 #include <QTimer>
@@ -181,25 +180,6 @@ void NodeTable::changeEvent(QEvent *event)
     PlanTable::changeEvent(event);
     if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange)
         updateHeaderWidths();
-}
-
-QItemSelectionModel::SelectionFlags NodeTable::selectionCommand(const QModelIndex &index,
-                                                                const QEvent *event) const
-{
-    // Clicking a role check box within a multi-row selection must not clear the selection, because
-    // the click toggles the role in all selected rows.
-    const bool isMouseButtonEvent =
-        event != nullptr &&
-        (event->type() == QEvent::MouseButtonPress || event->type() == QEvent::MouseButtonRelease);
-    if (isMouseButtonEvent && index.isValid() &&
-        roleForColumn(NodeTableModel::columnAt(index.column()))) {
-        const auto *mouseEvent = static_cast<const QMouseEvent *>(event);
-        const QList<int> rows = selectedRows();
-        if (mouseEvent->modifiers() == Qt::NoModifier && rows.size() > 1 &&
-            rows.contains(index.row()))
-            return QItemSelectionModel::NoUpdate;
-    }
-    return PlanTable::selectionCommand(index, event);
 }
 
 void NodeTable::buildHeaders()

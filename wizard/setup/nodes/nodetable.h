@@ -50,8 +50,6 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
-    QItemSelectionModel::SelectionFlags
-    selectionCommand(const QModelIndex &index, const QEvent *event = nullptr) const override;
 
 private:
     void buildHeaders();

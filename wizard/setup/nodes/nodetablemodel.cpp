@@ -144,15 +144,16 @@ bool NodeTableModel::setData(const QModelIndex &index, const QVariant &value, in
         if (!nodeRole)
             return false;
         const bool hasRole = value.toInt() == Qt::Checked;
-        m_session.update(undoText,
-                         [=](ClusterPlan &plan) { setRole(plan, {row}, *nodeRole, hasRole); });
+        m_session.update(undoText, [=](ClusterPlan &plan) {
+            plan.nodes[row].roles.setFlag(*nodeRole, hasRole);
+        });
         return true;
     }
     NodePlan nodeForValidatingText = m_nodes[row];
     if (role != Qt::EditRole || !setCellText(nodeForValidatingText, column, value.toString()))
         return false;
     m_session.update(undoText,
-                     [&](ClusterPlan &plan) { setCells(plan, {row}, column, value.toString()); });
+                     [&](ClusterPlan &plan) { setCell(plan, row, column, value.toString()); });
     return true;
 }
 
