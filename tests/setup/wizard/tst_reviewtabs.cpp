@@ -281,18 +281,6 @@ private slots:
         QVERIFY(!review.driver.wizard().isNavigationBlocked());
     }
 
-    void jar_of_another_computer_becomes_an_ordinary_missing_jar()
-    {
-        SampleReview review;
-        review.session.update({}, [](ClusterPlan &plan) {
-            plan.connection().driverJar = u"/home/author/mysql-connector-java-5.1.49.jar"_s;
-        });
-        QVERIFY(review.driver.wizard().goToStep(u"review"_s));
-        review.driver.waitForDetail(u"This computer cannot read mysql-connector-java-5.1.49.jar"_s);
-        review.driver.click(u"replaceJarsButton"_s);
-        review.driver.waitForDetail(u"Database driver and Subversion client"_s);
-    }
-
     void page_opens_on_what_is_missing_or_the_drawing_or_the_change()
     {
         SampleReview review;

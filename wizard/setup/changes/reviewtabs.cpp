@@ -85,6 +85,7 @@ ReviewTabs::ReviewTabs() : m_bar(new UnderlinedTabBar)
     };
     connect(m_bar, &QTabBar::currentChanged, this, chooseAt);
     connect(m_bar, &QTabBar::tabBarClicked, this, chooseAt);
+    m_bar->installEventFilter(this);
     setFocusProxy(m_bar);
 }
 
@@ -103,17 +104,8 @@ void ReviewTabs::setContent(ReviewTab tab, QWidget *content)
 
 void ReviewTabs::offer(const QMap<ReviewTab, QString> &titles, ReviewTab openingTab)
 {
-    const QSignalBlocker blocker(m_bar);
-    m_offeredTabs = titles.keys();
-    while (m_bar->count() > titles.size())
-        m_bar->removeTab(m_bar->count() - 1);
-    for (int i = 0; const QString &title : titles) {
-        if (i == m_bar->count())
-            m_bar->addTab(title);
-        else if (m_bar->tabText(i) != title)
-            m_bar->setTabText(i, title);
-        ++i;
-    }
+    m_titles = titles;
+    arrangeTitles();
     if (m_chosenTab && !titles.contains(*m_chosenTab))
         m_chosenTab.reset();
     const bool isInUse = titles.contains(m_currentTab) &&
@@ -121,10 +113,39 @@ void ReviewTabs::offer(const QMap<ReviewTab, QString> &titles, ReviewTab opening
     showTab(m_chosenTab.value_or(isInUse ? m_currentTab : openingTab));
 }
 
+/// While the pointer is on the bar, no tab leaves its place, and a new one comes last.
+void ReviewTabs::arrangeTitles()
+{
+    if (!m_bar->underMouse())
+        m_offeredTabs.clear();
+    for (const ReviewTab tab : m_titles.keys()) {
+        if (!m_offeredTabs.contains(tab))
+            m_offeredTabs.append(tab);
+    }
+    const QSignalBlocker blocker(m_bar);
+    while (m_bar->count() > m_offeredTabs.size())
+        m_bar->removeTab(m_bar->count() - 1);
+    for (int i = 0; i < m_offeredTabs.size(); ++i) {
+        const QString title = m_titles.value(m_offeredTabs[i], m_bar->tabText(i));
+        if (i == m_bar->count())
+            m_bar->addTab(title);
+        else if (m_bar->tabText(i) != title)
+            m_bar->setTabText(i, title);
+    }
+    m_bar->setCurrentIndex(int(m_offeredTabs.indexOf(m_currentTab)));
+}
+
+bool ReviewTabs::eventFilter(QObject * /*watched*/, QEvent *event)
+{
+    if (event->type() == QEvent::Leave)
+        arrangeTitles();
+    return false;
+}
+
 void ReviewTabs::choose(ReviewTab tab)
 {
-    if (!m_offeredTabs.contains(tab))
-        return;
+    if (!m_titles.contains(tab))
+        return arrangeTitles(); // Its title may still be under the pointer, but is not chosen.
     m_chosenTab = tab;
     showTab(tab);
     emit chosen();

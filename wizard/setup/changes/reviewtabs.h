@@ -37,12 +37,17 @@ public:
 signals:
     void chosen();
 
+protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
+
 private:
+    void arrangeTitles();
     void showTab(ReviewTab tab);
 
     QTabBar *m_bar;
     QMap<ReviewTab, QWidget *> m_contents;
-    QList<ReviewTab> m_offeredTabs;
+    QMap<ReviewTab, QString> m_titles; ///< The argument of offer().
+    QList<ReviewTab> m_offeredTabs;    ///< The tabs of the bar, in its order.
     ReviewTab m_currentTab = ReviewTab::Drawing;
     std::optional<ReviewTab> m_chosenTab;
 };
