@@ -4,6 +4,7 @@
 #include "frame/look/grid.h"
 #include "frame/look/icons.h"
 #include "frame/widgets/controls.h"
+#include "frame/widgets/elidedlabel.h"
 
 #include <QApplication>
 #include <QPainter>
@@ -36,6 +37,26 @@ QSize ChevronButton::minimumSizeHint() const
     return {Grid(QApplication::font()).lines(4), sizeHint().height()};
 }
 
+void ChevronButton::setMaximumLineCount(int count)
+{
+    m_maximumLineCount = count;
+    QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Preferred);
+    policy.setHeightForWidth(true);
+    setSizePolicy(policy);
+}
+
+int ChevronButton::heightForWidth(int width) const
+{
+    return sizeHint().height() + int(linesForWidth(width).size() - 1) * fontMetrics().lineSpacing();
+}
+
+QStringList ChevronButton::linesForWidth(int width) const
+{
+    const int textWidth = width - 3 * Grid(QApplication::font()).lines(1.0 / 3) - kChevronSize;
+    return text().isEmpty() ? QStringList(text())
+                            : wrappedLines(text(), font(), textWidth, m_maximumLineCount);
+}
+
 void ChevronButton::paintEvent(QPaintEvent * /*event*/)
 {
     QPainter painter(this);
@@ -54,17 +75,15 @@ void ChevronButton::paintEvent(QPaintEvent * /*event*/)
         painter.drawRoundedRect(rect().adjusted(1, 1, -1, -1), radius, radius);
     }
     const int gap = grid.lines(1.0 / 3);
-    const int availableTextWidth = width() - 3 * gap - kChevronSize;
-    const QFontMetrics metrics(font());
-    const QString elidedText = metrics.elidedText(text(), Qt::ElideMiddle, availableTextWidth);
+    const QString lines = linesForWidth(width()).join(u'\n');
     const QRect textRect(isCheckable() ? 2 * gap + kChevronSize : gap, 0,
-                         metrics.horizontalAdvance(elidedText), height());
+                         fontMetrics().size(0, lines).width(), height());
     const QRect chevronRect(isCheckable() ? gap : textRect.right() + 1 + gap,
                             (height() - kChevronSize) / 2, kChevronSize, kChevronSize);
     painter.setPen(
         palette().color(isEnabled() ? QPalette::Active : QPalette::Disabled, QPalette::Text));
     painter.drawText(QStyle::visualRect(layoutDirection(), rect(), textRect), Qt::AlignVCenter,
-                     elidedText);
+                     lines);
     das::icon(!isCheckable() || isChecked() ? u"chevrondown"_s : u"chevronright"_s)
         .paint(&painter, QStyle::visualRect(layoutDirection(), rect(), chevronRect),
                Qt::AlignCenter, isEnabled() ? QIcon::Normal : QIcon::Disabled);

@@ -12,11 +12,19 @@ class ChevronButton : public QToolButton {
 public:
     ChevronButton();
 
+    /// Lets a long text wrap into that many lines before it is cut.
+    void setMaximumLineCount(int count);
+    int heightForWidth(int width) const override;
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
 protected:
     void paintEvent(QPaintEvent *event) override;
+
+private:
+    QStringList linesForWidth(int width) const;
+
+    int m_maximumLineCount = 1;
 };
 
 } // namespace das

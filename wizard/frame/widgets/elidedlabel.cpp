@@ -12,6 +12,27 @@
 
 namespace das {
 
+QStringList wrappedLines(const QString &text, const QFont &font, int width, int maxLines)
+{
+    QTextLayout layout(text, font);
+    QTextOption option;
+    option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    layout.setTextOption(option);
+    QStringList lines;
+    layout.beginLayout();
+    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
+        line.setLineWidth(width);
+        if (lines.size() + 1 == maxLines) {
+            lines.append(QFontMetrics(font).elidedText(text.sliced(line.textStart()),
+                                                       Qt::ElideRight, width));
+            break;
+        }
+        lines.append(text.sliced(line.textStart(), line.textLength()).trimmed());
+    }
+    layout.endLayout();
+    return lines;
+}
+
 ElidedLabel::ElidedLabel(int maxLines, TextColour textColour, QFont::Weight weight)
     : m_maxLines(maxLines),
       m_textColour(textColour)
@@ -73,20 +94,7 @@ int ElidedLabel::lineHeight() const
 
 QStringList ElidedLabel::visibleLines() const
 {
-    QTextLayout layout(m_text, font());
-    QStringList lines;
-    layout.beginLayout();
-    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
-        line.setLineWidth(width());
-        if (lines.size() + 1 == m_maxLines) {
-            lines.append(QFontMetrics(font()).elidedText(m_text.sliced(line.textStart()),
-                                                         Qt::ElideRight, width()));
-            break;
-        }
-        lines.append(m_text.sliced(line.textStart(), line.textLength()).trimmed());
-    }
-    layout.endLayout();
-    return lines;
+    return wrappedLines(m_text, font(), width(), m_maxLines);
 }
 
 void ElidedLabel::updateToolTip()

@@ -4,6 +4,9 @@
 
 namespace das {
 
+/// Breaks `text` into at most `maxLines` lines of `width` pixels. The last one is elided.
+QStringList wrappedLines(const QString &text, const QFont &font, int width, int maxLines);
+
 /// A label that wraps its text to a fixed number of lines. Text that does not fit is elided and
 /// shown in full in the tool tip, so that long text never widens the layout.
 class ElidedLabel : public QWidget {

@@ -74,12 +74,13 @@ QWidget *SidePanel::createHeader(QMenu *planMenu)
     cells->setColumnStretch(1, 1);
     cells->addWidget(new AppLogo(grid.controlHeight()), 0, 0, 2, 1);
     m_planMenuButton = new ChevronButton;
+    m_planMenuButton->setMaximumLineCount(4);
     m_planMenuButton->setObjectName(u"planButton"_s);
     m_planMenuButton->setFont(scaledFont(QApplication::font(), 1.2, QFont::DemiBold));
     connect(m_planMenuButton, &QToolButton::clicked, this, [this, planMenu] {
         planMenu->popup(m_planMenuButton->mapToGlobal(QPoint(0, m_planMenuButton->height())));
     });
-    cells->addWidget(m_planMenuButton, 0, 1, Qt::AlignLeft);
+    cells->addWidget(m_planMenuButton, 0, 1);
     m_subtitleLabel = new SecondaryLabel;
     m_subtitleLabel->setObjectName(u"planState"_s);
     m_subtitleLabel->setFontScale(0.9);

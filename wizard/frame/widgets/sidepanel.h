@@ -7,6 +7,7 @@ class QToolButton;
 
 namespace das {
 
+class ChevronButton;
 class SecondaryLabel;
 class StepList;
 class StepModel;
@@ -40,7 +41,7 @@ private:
     void updatePanelWidth();
 
     StepModel &m_stepModel;
-    QToolButton *m_planMenuButton = nullptr;
+    ChevronButton *m_planMenuButton = nullptr;
     SecondaryLabel *m_subtitleLabel = nullptr;
     StepList *m_stepList;
     QList<QWidget *> m_links;
