@@ -48,6 +48,7 @@ add_library(das_wizard_setup STATIC
     frame/session/generatedpasswords.cpp
     frame/session/inspectedfiles.cpp
     frame/session/planissues.cpp
+    frame/session/planmove.cpp
     frame/session/planrecovery.cpp
     frame/session/plansession.cpp
     frame/session/recentplans.cpp

@@ -22,13 +22,17 @@ das_add_model_library(plan
     clusterplan.cpp
     databases.cpp
     databaseservers.cpp
+    databasesettings.cpp
     databasetypes.cpp
     databaseurls.cpp
     hdfs.cpp
     hostandport.cpp
     hostnames.cpp
+    hostsettings.cpp
     issue.cpp
     jsontree.cpp
+    knownjars.cpp
+    otherclusters.cpp
     planjson.cpp
     planjsonwriter.cpp
     planmigration.cpp
@@ -108,6 +112,7 @@ das_add_model_library(pack
     keystore.cpp
     keystoreinspection.cpp
     keytool.cpp
+    laterfiles.cpp
     packarchive.cpp
     packfiles.cpp
     packinspection.cpp

@@ -48,6 +48,7 @@ target_link_libraries(das_topology PUBLIC das_support das_plan das_profile das_p
 
 das_add_model_library(rules
     addressrules.cpp
+    claims.cpp
     clusterrules.cpp
     connectionrules.cpp
     databasenamerules.cpp
@@ -59,7 +60,9 @@ das_add_model_library(rules
     jarrules.cpp
     keystorerules.cpp
     noderules.cpp
+    otherclusterrules.cpp
     packrules.cpp
+    plancopy.cpp
     portrules.cpp
     relationrules.cpp
     ruletools.cpp
@@ -131,6 +134,7 @@ das_add_model_library(output
     databasescript.cpp
     documenttemplate.cpp
     databasemoves.cpp
+    filemoves.cpp
     firewall.cpp
     handover.cpp
     pause.cpp

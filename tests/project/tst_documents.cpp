@@ -40,6 +40,7 @@ struct PlanKey {
     bool isOptional = false;
     QStringList allowedValues;
     QString meaning;
+    InCopy inCopy = InCopy::Kept;
 };
 
 /// Returns all keys that settings.cpp defines, in a form such as "nodes/NUMBER/ip".
@@ -59,7 +60,7 @@ QList<PlanKey> planKeys()
                              setting->presence == KeyPresence::OmittedIfDefault,
                          setting->accessor.allowedValues ? setting->accessor.allowedValues()
                                                          : QStringList(),
-                         QString::fromUtf8(setting->meaning)});
+                         QString::fromUtf8(setting->meaning), setting->inCopy});
     }
     return keys;
 }
@@ -142,13 +143,15 @@ private slots:
 
     void table_of_keys_is_that_of_the_rows()
     {
-        QString table = u"| Key | Meaning |\n| --- | --- |\n"_s;
+        QString table = u"| Key | Meaning | In a copy |\n| --- | --- | --- |\n"_s;
+        const QStringList inCopyTexts{u"kept"_s, u"renamed"_s, u"reset"_s};
         for (const PlanKey &key : planKeys()) {
             for (const QString &word : key.allowedValues)
                 QVERIFY2(key.meaning.contains(u'`' + word + u'`'),
                          qPrintable(key.path + u" lacks "_s + word));
-            table += u"| `%1` | %2%3 |\n"_s.arg(
-                key.path, key.isOptional ? u"optional: "_s : QString(), key.meaning);
+            table += u"| `%1` | %2%3 | %4 |\n"_s.arg(key.path,
+                                                     key.isOptional ? u"optional: "_s : QString(),
+                                                     key.meaning, inCopyTexts[int(key.inCopy)]);
         }
         QFile file(projectRootFolder() + u'/' + kPlanFileReferencePage);
         QVERIFY(file.open(QIODevice::ReadOnly));

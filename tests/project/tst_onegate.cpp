@@ -52,7 +52,15 @@ QString createPack(const QDir &folder, const QString &name, const QString &produ
     return folder.filePath(name);
 }
 
-/// Returns a mistake for each error that only the files show.
+/// Saves a plan in `folder` that differs from `plan` only in the addresses of its nodes.
+void addOtherCluster(ClusterPlan plan, const QDir &folder)
+{
+    for (NodePlan &node : plan.nodes)
+        node.ip.replace("192.0.2."_L1, "198.51.100."_L1);
+    createFile(folder, u"other.dasplan"_s, planToJson(plan));
+}
+
+/// Returns a mistake for each error that only the files show, and for its milder forms.
 QList<FileMistake> errorsInFiles()
 {
     QList<FileMistake> rows;
@@ -103,6 +111,12 @@ QList<FileMistake> errorsInFiles()
         [](ClusterPlan &plan, const QDir & /*folder*/) { plan.cluster.usesSecureVault = true; });
     add(u"pack.home.product"_s, [](ClusterPlan &plan, const QDir &folder) {
         plan.nodes[0].localFolder = createPack(folder, u"other"_s, u"wso2das-3.1.0"_s);
+    });
+    add(u"other-cluster.shared"_s, addOtherCluster);
+    add(u"other-cluster.users"_s, addOtherCluster);
+    add(u"other-cluster.shared-in-use"_s, [](ClusterPlan &plan, const QDir &folder) {
+        plan.cluster.exists = true;
+        addOtherCluster(plan, folder);
     });
     add(u"pack.analyzer-keys"_s, [](ClusterPlan &plan, const QDir &folder) {
         plan.product = u"wso2das-3.2.0"_s;

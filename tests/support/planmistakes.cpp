@@ -380,7 +380,7 @@ QList<Mistake> mistakes()
         plan.databases.users.url = jdbcUrl(plan.connection(), u"userdb"_s) + u"&amp;a=b"_s;
     });
     addRow("error mysql.url-options.rewrite databases/users/url", [](ClusterPlan &plan) {
-        plan.connection().driverJar = u"mysql-connector-java-5.1.49.jar"_s;
+        plan.connection().driverJar = u"/jars/mysql-connector-java-5.1.49.jar"_s;
         plan.connection().driverClass = u"com.mysql.jdbc.Driver"_s;
         plan.connection().urlOptions = u"useSSL=false"_s;
         plan.databases.users.url =
@@ -401,7 +401,7 @@ QList<Mistake> mistakes()
     });
     addRow("error mysql.url-options.secret connections/main/urlOptions", [](ClusterPlan &plan) {
         changeDatabaseType(plan.connection(), *databaseTypeOfUrl(u"jdbc:sqlserver:"_s));
-        plan.connection().driverJar = u"mssql-jdbc-12.10.1.jre8.jar"_s;
+        plan.connection().driverJar = u"/jars/mssql-jdbc-12.10.1.jre8.jar"_s;
         plan.connection().urlOptions += u";password={a;b&c}"_s;
     });
     addRow("error mysql.url-options.leading connections/main/urlOptions",

@@ -59,6 +59,12 @@ void FakeDialogs::askToSave(const QString &planName, const std::function<void(Sa
     answer(savePromptAnswer);
 }
 
+void FakeDialogs::askToMove(const QString &planName, const std::function<void(MoveAnswer)> &answer)
+{
+    shownDialogTexts.append(u"Move "_s + planName);
+    answer(moveAnswer);
+}
+
 void FakeDialogs::ask(const QString &text, const QString & /*detail*/, const QString & /*yes*/,
                       const QString & /*no*/, const std::function<void(bool)> &answer)
 {

@@ -34,6 +34,7 @@ public:
     void chooseFolder(const QString &title, const QString &fileCategory,
                       const PathCallback &answer) override;
     void askToSave(const QString &planName, const std::function<void(SaveAnswer)> &answer) override;
+    void askToMove(const QString &planName, const std::function<void(MoveAnswer)> &answer) override;
     void ask(const QString &text, const QString &detail, const QString &acceptText,
              const QString &rejectText, const std::function<void(bool)> &answer) override;
     void confirm(const QString &text, const QString &detail, const QString &acceptText,
@@ -44,6 +45,7 @@ public:
 
     QString path; ///< The answer to file and folder dialogs. An empty path cancels the dialog.
     SaveAnswer savePromptAnswer = SaveAnswer::KeepEditing;
+    MoveAnswer moveAnswer = MoveAnswer::Move;
     bool shouldAcceptQuestions = true;
     QStringList shownDialogTexts; ///< The titles or texts of all dialogs that were requested.
     QStringList

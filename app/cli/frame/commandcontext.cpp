@@ -401,6 +401,8 @@ std::optional<PackInspectionResults> inspectBaselines(const QList<Baseline> &bas
             packs.homes.insert(path, inspection);
     }
     packs.homes.insert(inspectKeptMemberships(baselines, input));
+    packs.realPathByFolder = known.realPathByFolder;
+    packs.otherPlans = known.otherPlans;
     packs.peers = findCopiedPeers(input, baselines, packs.homes);
     return packs;
 }

@@ -41,6 +41,9 @@ Result<> checkKeyPairPrerequisites(const DeploymentInput &input, CertificateRene
                 "--from-nodes. Otherwise, set security/keystore to \"new\" to "
                 "create a new key pair"),
             keystore);
+    if (const Result<> own = checkKeystoreIsNotShared(input.plan, input.planFile);
+        !own && renewal == CertificateRenewal::Renew)
+        return own;
     return checkCertificateHostNamesAreValid(input);
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/pack/packsource.h"
 #include "base/plan/planjson.h"
+#include "base/plan/planpaths.h"
 #include "base/plan/planvalues.h"
 #include "base/plan/sampleplan.h"
 #include "base/plan/secretsfile.h"
@@ -9,7 +10,9 @@
 #include "base/support/text.h"
 #include "setup/input/hadoopsettings.h"
 #include "setup/output/samplepackzip.h"
+#include "setup/rules/claims.h"
 #include "setup/rules/initialplan.h"
+#include "setup/rules/plancopy.h"
 
 #include <QFileInfo>
 
@@ -39,13 +42,15 @@ void writeSamplePlanAndPack(ClusterPlan plan, const QString &folder, CommandCont
     context.suggestNextCommand(u"check"_s);
 }
 
-/// Replaces the example of Hadoop in `plan` with the cluster of the site files at `paths`.
+/// Replaces the Hadoop of `plan` with the cluster of the site files at `paths`.
 Result<> useHadoopFiles(ClusterPlan &plan, const QStringList &paths, const CommandContext &context)
 {
-    // No address of the example may remain beside the real ones.
+    // No address of the previous one may remain beside the new ones.
     EventStorePlan store = plan.eventStore;
-    store.zookeeperQuorum.clear();
-
+    for (QStringList *servers : {&store.zookeeperQuorum, &store.backupMasters, &store.regionServers,
+                                 &store.dataNodes, &store.nameNodes})
+        servers->clear();
+    store.hbaseMaster.clear();
     store.hdfs.clear();
     const Result<HadoopSettings> settings = HadoopConfiguration::fromPaths(paths).and_then(
         [&store](const HadoopConfiguration &files) { return readHadoopSettings(files, store); });
@@ -53,12 +58,61 @@ Result<> useHadoopFiles(ClusterPlan &plan, const QStringList &paths, const Comma
         return std::unexpected(settings.error());
     plan.eventStore = settings->store;
     plan.databases.eventStore = {};
-    plan.hosts.clear();
     if (!settings->hasQuorum)
         context.printMessage(Text::tr("The files name no ZooKeeper quorum. Add hbase-site.xml."));
     for (const QString &warning : settings->warnings)
         context.printMessage(warning);
     return {};
+}
+
+/// Returns the plan of the new cluster that --like, --name and --product describe.
+Result<ClusterPlan> createCopy(const DeploymentInput &original, const CommandContext &context)
+{
+    const QString name = context.text(u"--name"_s).trimmed();
+    if (name.isEmpty())
+        return fail(Text::tr("--like: add --name with the name of the new cluster"));
+    ClusterPlan plan = copyForNewCluster(original.plan, original.planFile);
+    nameCopy(plan, original.plan, name);
+    const auto isDerivedFromName = [](const Claim &claim) {
+        return claim.kind != Claim::Kind::HBase && claim.kind != Claim::Kind::Hdfs;
+    };
+    const QList<Claim> shared = findSharedClaims(plan, original.plan);
+    if (const auto claim = std::ranges::find_if(shared, isDerivedFromName); claim != shared.end())
+        return fail(Text::tr("--name: choose another name, because both clusters would have %1")
+                        .arg(claim->name));
+    if (const QString product = context.text(u"--product"_s);
+        !product.isEmpty() && product != plan.product) {
+        plan.product = product;
+        followChangeOfProduct(plan, original.plan.product);
+        plan.source.clear();
+    }
+    // The new plan usually goes into the current folder, where a relative path keeps its meaning.
+    if (!plan.source.isEmpty() &&
+        resolvePlanPath(original.plan.source, u"new.dasplan"_s) == plan.source)
+        plan.source = original.plan.source;
+    if (plan.source.isEmpty())
+        plan.source = plan.product + u".zip"_s;
+    nameDownloadedJars(plan, {});
+    if (const QStringList paths = context.optionValues(u"--hadoop"_s); !paths.isEmpty())
+        return useHadoopFiles(plan, paths, context).transform([&plan] { return plan; });
+    return plan;
+}
+
+void printCopy(CommandContext &context)
+{
+    if (rejectOptions({u"--pattern"_s, u"--out"_s}, u"--like"_s, context))
+        return;
+    const std::optional<DeploymentInput> original = loadPlan(context.text(u"--like"_s), context);
+    if (!original)
+        return;
+    const Result<ClusterPlan> plan = createCopy(*original, context);
+    if (!plan)
+        return context.reportError(ExitUsage, plan.error());
+    context.printJson(planToJson(*plan));
+    context.printMessage(Text::tr("Enter the ip of each node in the new plan. Its first bundles or "
+                                  "deployment create its own passwords and key."));
+    if (const QString warning = describeSharedEventStore(*plan, original->plan); !warning.isEmpty())
+        context.printMessage(warning);
 }
 
 void runSample(CommandContext &context)
@@ -72,6 +126,8 @@ void runSample(CommandContext &context)
         return context.reportError(
             ExitUsage, {Text::tr("--product: \"%1\" is not supported; see `das-setup products`")
                             .arg(productId)});
+    if (!context.text(u"--like"_s).isEmpty())
+        return printCopy(context);
     const QString name = context.text(u"--pattern"_s);
     const std::optional<Pattern> pattern =
         name.isEmpty() ? profile->patterns.first() : patternFromKeyword(name);
@@ -96,6 +152,7 @@ void runSample(CommandContext &context)
     if (const QString clusterName = context.text(u"--name"_s); !clusterName.isEmpty())
         nameNewCluster(plan, clusterName);
     if (const QStringList paths = context.optionValues(u"--hadoop"_s); !paths.isEmpty()) {
+        plan.hosts.clear(); // They are those of the example's Hadoop.
         if (const Result<> used = useHadoopFiles(plan, paths, context); !used)
             return context.reportError(ExitUsage, used.error());
     }
@@ -127,10 +184,15 @@ Command sampleCommand()
                  "and hosts with your own."),
         {u"das-setup sample > orders.dasplan"_s,
          u"das-setup sample --pattern minimum-ha --name orders > orders.dasplan"_s,
-         u"das-setup sample --hadoop hbase-clientconfig.zip > orders.dasplan"_s},
+         u"das-setup sample --hadoop hbase-clientconfig.zip > orders.dasplan"_s,
+         u"das-setup sample --like staging.dasplan --name production > production.dasplan"_s},
         {{u"--name"_s, OptionKind::Text,
           Text::tr("The name of the cluster. Its domain and its databases are named after it"),
           u"NAME"_s},
+         {u"--like"_s, OptionKind::Text,
+          Text::tr("Keeps the product, the roles, the services and the tuning of this plan, for a "
+                   "second cluster that shares no data or secret with it"),
+          u"PLAN"_s, Completion::file(u"dasplan"_s)},
          {u"--pattern"_s, OptionKind::Text,
           Text::tr("fully-distributed, minimum-ha or custom. Default: depends on the product"),
           u"NAME"_s, Completion::oneOf(deploymentPatternNames)},

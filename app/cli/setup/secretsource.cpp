@@ -210,11 +210,9 @@ Result<QString> obtainSharedPassword(const QString &name, const ClusterPlan &pla
     return fail(
         Text::tr(
             "%1 is missing, and the cluster has one already. Ask whoever has created it, and use "
-            "--secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, "
-            "remove %4 from it")
-            .arg(name, secretsFilePathForPlan(context.planFile()), variable,
-                 name == kAdminPasswordName ? "security/adminLoginExists"_L1
-                                            : "security/clusterLoginExists"_L1));
+            "--secrets FILE or %3, or restore %2. For a new cluster, make its plan with the option "
+            "--like of the command sample")
+            .arg(name, secretsFilePathForPlan(context.planFile()), variable));
 }
 
 /// Returns false unless the plan's keystore is on this computer, and `password` may be its own.

@@ -135,15 +135,9 @@ QStringList driversAmong(QStringList jars, const DatabaseType &type)
     return jars;
 }
 
-bool isInDownloadFolder(const QString &path)
-{
-    // The plan may have been saved by a colleague, who has another data folder.
-    return path.section(u'/', -3, -2) == jarDownloadFolder().section(u'/', -2);
-}
-
 bool isSpareDriver(const QString &path)
 {
-    return isInDownloadFolder(path) && path.section(u'/', -1) != kConnectorJ8Jar.name;
+    return isDownloadedJar(path) && path.section(u'/', -1) != kConnectorJ8Jar.name;
 }
 
 QString chosenDriver(const ClusterPlan &plan, const DatabaseType &type)

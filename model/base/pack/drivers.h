@@ -21,8 +21,6 @@ QStringList jarPathsIn(const PackSource &files, const ProductProfile &profile);
 /// Returns those of `jars` that are drivers for `type`, including the generated bundles.
 QStringList driversAmong(QStringList jars, const DatabaseType &type);
 
-/// Returns true if the jar at `path` was downloaded by DAS Setup.
-bool isInDownloadFolder(const QString &path);
 /// Returns true if the driver at `path` is a default download, which only a node without a driver
 /// gets. Any other driver is a choice of the user.
 bool isSpareDriver(const QString &path);

@@ -121,6 +121,33 @@ Result<QString> storeDownloadedJar(const JarDownloadInfo &jar, const QTemporaryD
     });
 }
 
+/// Returns the jars that `plan` uses and for which awaitsDownload() is true.
+QStringList awaitedJarNames(ClusterPlan plan, const JarInventory &jars)
+{
+    if (plan.deploymentSync.kind != DeploymentSyncKind::Svn)
+        plan.deploymentSync.clientJars.clear();
+    QStringList names = jarPathsInPlan(plan);
+    names.removeIf([&jars](const QString &path) { return !awaitsDownload(path, jars); });
+    names.removeDuplicates();
+    return names;
+}
+
+/// Gives the jars that `plan` names alone the paths of their downloads, if they are among `jars`.
+/// Returns their names.
+QStringList useNamedDownloads(ClusterPlan &plan, const JarInventory &jars)
+{
+    QStringList names = awaitedJarNames(plan, jars);
+    names.removeIf([&jars](const QString &name) { return !jars.downloadedNames.contains(name); });
+    const auto locate = [&names](QString &path) {
+        if (names.contains(path))
+            path = jarDownloadFolder() + u'/' + path;
+    };
+    for (DatabaseConnection &connection : plan.connections)
+        locate(connection.driverJar);
+    std::ranges::for_each(plan.deploymentSync.clientJars, locate);
+    return names;
+}
+
 /// Returns true if the plan asks for a different JDBC driver than `jar`. This is the case if a
 /// database connection would normally use `jar`, but specifies a non-default driver class.
 bool conflictsWithDriverClass(const ClusterPlan &plan, const JarDownloadInfo &jar)
@@ -149,8 +176,10 @@ bool hasOnlySampleNodes(const ClusterPlan &plan)
 const JarDownloadInfo &driverToDownload(const DatabaseConnection &connection)
 {
     const DatabaseType &type = *connection.type;
-    const bool needsVersion8 = connection.driverJar.section(u'/', -1) == kConnectorJ8Jar.name ||
-                               connection.driverClass == type.driverClassNames.back() ||
+    if (const JarDownloadInfo *named = downloadNamed(connection.driverJar.section(u'/', -1));
+        named != nullptr && databaseTypeOfJar(named->name) == &type)
+        return *named;
+    const bool needsVersion8 = connection.driverClass == type.driverClassNames.back() ||
                                !urlOption(connection.urlOptions, u"sslMode"_s).isEmpty();
     return isMySql(type) && needsVersion8 ? kConnectorJ8Jar : type.recommendedDriver;
 }
@@ -166,14 +195,9 @@ void chooseConnectorJ8(ClusterPlan &plan)
     }
 }
 
-bool awaitsDriverDownload(const DatabaseConnection &connection, const JarInventory &jars)
+bool awaitsDownload(const QString &path, const JarInventory &jars)
 {
-    const QString &path = connection.driverJar;
-    if (path == kConnectorJ8Jar.name) // A file of this name may lie beside the plan.
-        return !jars.jarInfoByPathInPlan.value(path).wasManifestRead;
-    const bool isColleaguesDownload =
-        isInDownloadFolder(path) && path != downloadedJarPath(kConnectorJ8Jar);
-    return isColleaguesDownload && path.section(u'/', -1) == kConnectorJ8Jar.name;
+    return downloadNamed(path) != nullptr && !jars.jarInfoByPathInPlan.value(path).wasManifestRead;
 }
 
 QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspectionResults &packs)
@@ -197,15 +221,17 @@ QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspection
             }))
             jars.append(driverToDownload(connection));
     }
-    const auto awaitsDownload = [&packs](const DatabaseConnection &connection) {
-        return awaitsDriverDownload(connection, packs.jars);
-    };
-    const auto lacksVersion8 = [](const PackInspectionResult &pack) {
-        return pack.driverPaths.filter(u'/' + kConnectorJ8Jar.name).isEmpty();
-    };
-    if (std::ranges::any_of(plan.connections, awaitsDownload) &&
-        (sources.isEmpty() || isMissingFromAnyPack(lacksVersion8)))
-        jars.append(kConnectorJ8Jar);
+    for (const QString &name : awaitedJarNames(plan, packs.jars)) {
+        const DatabaseType *type = databaseTypeOfJar(name);
+        const auto lacksJar = [&](const PackInspectionResult &pack) {
+            if (type == nullptr)
+                return !pack.installedJarNames.contains(name);
+            return isSpareDriver(name) ? driversAmong(pack.driverPaths, *type).isEmpty()
+                                       : pack.driverPaths.filter(u'/' + name).isEmpty();
+        };
+        if (sources.isEmpty() || isMissingFromAnyPack(lacksJar))
+            jars.append(*downloadNamed(name));
+    }
     if (plan.deploymentSync.kind != DeploymentSyncKind::Svn)
         return jars;
     const QStringList &svnClientJars = plan.deploymentSync.clientJars;
@@ -259,9 +285,7 @@ QList<Result<QString>> downloadJars(const QList<JarDownloadInfo> &jars,
 
 QStringList downloadedJarNames()
 {
-    QList<JarDownloadInfo> jars = missingSvnJars({}) << kConnectorJ8Jar;
-    for (const DatabaseType &type : databaseTypes())
-        jars.append(type.recommendedDriver);
+    QList<JarDownloadInfo> jars = downloadableJars();
     jars.removeIf([](const JarDownloadInfo &jar) { return !isJarDownloaded(jar); });
     return jarFileNames(jars);
 }
@@ -271,6 +295,7 @@ QStringList useDownloadedJars(ClusterPlan &plan, PackInspectionResults packs)
     const QStringList downloadedNames = packs.jars.downloadedNames;
     if (downloadedNames.isEmpty())
         return {};
+    const QStringList namedJars = useNamedDownloads(plan, packs.jars);
     // A jar is added even if an earlier deployment has installed it, because a bundle needs it.
     const auto isDownloaded = [&downloadedNames](const QString &path) {
         return std::ranges::any_of(downloadedNames, [&path](const QString &name) {
@@ -288,27 +313,37 @@ QStringList useDownloadedJars(ClusterPlan &plan, PackInspectionResults packs)
     });
     for (const JarDownloadInfo &jar : std::as_const(jars))
         addJarToPlan(plan, downloadedJarPath(jar));
-    return jarFileNames(jars);
+    return namedJars + jarFileNames(jars);
 }
 
 QStringList addDownloadedJars(ClusterPlan &plan, const QString &packPath)
 {
-    if (std::ranges::none_of(missingJars(plan, {}), isJarDownloaded))
-        return {};
+    JarInventory jars;
+    jars.downloadedNames = downloadedJarNames();
+    const QStringList namedJars = useNamedDownloads(plan, jars);
+    if (std::ranges::none_of(missingJars(plan, {}), [&jars](const JarDownloadInfo &jar) {
+            return jars.downloadedNames.contains(jar.name);
+        }))
+        return namedJars;
     PackInspectionResults packs = inspectFilesOfPlan(plan, packPath);
-    packs.jars.downloadedNames = downloadedJarNames();
-    return useDownloadedJars(plan, packs);
+    packs.jars = jars;
+    return namedJars + useDownloadedJars(plan, packs);
 }
 
 void addJarToPlan(ClusterPlan &plan, const QString &path)
 {
     const JarInfo jar = identifyJarByFileName(path);
     const DatabaseType *type = databaseTypeOfJar(jar.name());
-    if (type == nullptr)
-        return plan.deploymentSync.clientJars.append(path);
+    if (type == nullptr) {
+        QStringList &jars = plan.deploymentSync.clientJars;
+        const auto previous = std::ranges::find(
+            jars, jar.name(), [](const QString &other) { return other.section(u'/', -1); });
+        (previous == jars.end() ? jars.emplaceBack() : *previous) = path;
+        return;
+    }
     for (DatabaseConnection &connection : plan.connections) {
         const bool lacksJar =
-            connection.driverJar.isEmpty() || awaitsDriverDownload(connection, {});
+            connection.driverJar.isEmpty() || awaitsDownload(connection.driverJar, {});
         if (requiredJdbcDriverType(plan, connection) == type && lacksJar) {
             connection.driverJar = path;
             connection.driverClass = type->driverClassNames[jar.isConnectorJ8OrLater() ? 1 : 0];

@@ -15,15 +15,16 @@ bool usesSamplePack(const ClusterPlan &plan);
 /// Returns true if the nodes are only folders of the sample pack, with loopback addresses.
 bool hasOnlySampleNodes(const ClusterPlan &plan);
 
-/// Returns the driver to download for `connection`. That is kConnectorJ8Jar if the connection names
-/// that jar, its class or its parameter sslMode, and otherwise the default of the database type.
+/// Returns the driver to download for `connection`. That is the one which it names, or else
+/// kConnectorJ8Jar if it has that jar's class or its parameter sslMode, or else the default of the
+/// database type.
 const JarDownloadInfo &driverToDownload(const DatabaseConnection &connection);
 
 /// Makes kConnectorJ8Jar the driver of all MySQL connections of `plan`, in place of any driver that
 /// the nodes have. The plan gets only the jar's name, so that each computer downloads its own copy.
 void chooseConnectorJ8(ClusterPlan &plan);
-/// Returns true if `connection` names kConnectorJ8Jar, but not as a file that this computer has.
-bool awaitsDriverDownload(const DatabaseConnection &connection, const JarInventory &jars);
+/// Returns true if `path` is the name of a download alone, and of no file beside the plan.
+bool awaitsDownload(const QString &path, const JarInventory &jars);
 
 /// Returns the JDBC drivers and SVN client libraries that the nodes need but that are neither in
 /// the plan nor in the files that jarSourceOf() returns. Nothing is known to be missing on a node
@@ -46,10 +47,10 @@ bool isJarDownloaded(const JarDownloadInfo &jar);
 /// Returns the file names of all jars for which isJarDownloaded() is true.
 QStringList downloadedJarNames();
 
-/// Adds the downloaded jars of `packs` that the plan needs and lacks, and returns their file names.
-/// A jar is not added if the nodes get an equivalent one from the product pack or from their
-/// installation folders, or if their jars are unknown here. A JDBC driver is not added if the plan
-/// names the class of another driver. The function accesses no file.
+/// Adds the downloaded jars of `packs` that the plan names, or needs and lacks, and returns their
+/// file names. A jar is not added if the nodes get an equivalent one from the product pack or from
+/// their installation folders, or if their jars are unknown here. A JDBC driver is not added if the
+/// plan names the class of another driver. The function accesses no file.
 QStringList useDownloadedJars(ClusterPlan &plan, PackInspectionResults packs);
 
 /// Calls useDownloadedJars() for the product pack at `packPath` and the nodes' folders. The
@@ -63,7 +64,7 @@ JarDownloadInfo jarForManualDownload(const JarDownloadInfo &jar);
 
 /// Adds the jar at `path` to the plan. A JDBC driver is assigned to each connection of its database
 /// type that has no driver yet, or awaits its download. Any other jar is added as a Subversion
-/// client library.
+/// client library, in place of one with the same name.
 void addJarToPlan(ClusterPlan &plan, const QString &path);
 
 } // namespace das

@@ -139,12 +139,6 @@ QStringList jarFileNames(const QList<JarDownloadInfo> &jars)
     return names;
 }
 
-QString jarDownloadFolder()
-{
-    return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation) +
-           u"/das-setup/jars"_s;
-}
-
 QString JarInfo::name() const
 {
     return path.section(u'/', -1).section(u'\\', -1);

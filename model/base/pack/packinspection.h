@@ -7,6 +7,7 @@
 #include "base/pack/jars.h"
 #include "base/pack/keystoreinspection.h"
 #include "base/pack/packsource.h"
+#include "base/plan/otherclusters.h"
 #include "base/profile/poolsettings.h"
 #include "base/profile/productprofile.h"
 
@@ -129,11 +130,13 @@ struct PackInspectionResults {
     JarInventory jars{}; ///< The jars on this computer.
     /// The keystore that the plan names, if it was inspected.
     std::optional<KeystoreInspectionResult> keystore = {};
-    /// The realFolderPath() of each NodePlan::currentConfigurationPath(), even of a missing folder.
+    /// The realFolderPath() of the keystore and of each NodePlan::currentConfigurationPath(), even
+    /// if it is missing.
     QHash<QString, QString> realPathByFolder = {};
     /// The peers that a deployment chooses, by the ID of the new node. findCopiedPeers() in
     /// change/knownfiles.h finds them.
     QHash<QString, CopiedPeer> peers = {};
+    QList<OtherCluster> otherPlans = {}; ///< The result of readOtherPlans().
 
     bool operator==(const PackInspectionResults &) const = default;
 };

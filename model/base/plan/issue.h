@@ -53,7 +53,8 @@ Q_DECLARE_OPERATORS_FOR_FLAGS(PlanUses)
 /// A fact about the issues of a validation rule or of an import. Code decides by these, and not by
 /// an ID.
 enum class IssueFlag : quint32 {
-    AboutFiles = 1 << 0, ///< The rule judges the files of a product pack or an installation folder.
+    AboutFiles =
+        1 << 0, ///< The rule judges files, such as those of a product pack or of other plans.
     UnreadableFile = 1 << 1, ///< The cause is a file that cannot be read or edited.
     MissingJar = 1 << 2,     ///< The nodes would lack a JDBC driver or an SVN client library.
     UnreadableJar = 1 << 3,

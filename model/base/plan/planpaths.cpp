@@ -1,5 +1,6 @@
 #include "base/plan/planpaths.h"
 
+#include "base/plan/knownjars.h"
 #include "base/plan/planvalues.h"
 
 #include <QDir>
@@ -45,10 +46,28 @@ void resolvePlanPaths(ClusterPlan &plan, const QString &planFile)
     const QString source = plan.source;
     replaceLocalPaths(plan, [&planFile](const QString &path) {
         const QString resolved = resolvePlanPath(path, planFile);
-        // The name alone stands for a download; see chooseConnectorJ8().
-        return path != kConnectorJ8Jar.name || QFileInfo::exists(resolved) ? resolved : path;
+        const QString name = path.section(u'/', -1);
+        const bool awaitsDownload =
+            isDownloadedJar(path) && downloadNamed(name) != nullptr && !QFileInfo::exists(resolved);
+        return awaitsDownload ? name : resolved;
     });
     plan.source = source;
+}
+
+void nameDownloadedJars(ClusterPlan &plan, const QString &planFile)
+{
+    replaceLocalPaths(plan, [&planFile](const QString &path) {
+        const QString name = path.section(u'/', -1);
+        const bool isOwnOrMissing = path == jarDownloadFolder() + u'/' + name ||
+                                    !QFileInfo::exists(resolvePlanPath(path, planFile));
+        // Otherwise the name alone would mean the file beside the plan.
+        const bool isNameFree =
+            planFile.isEmpty() || !QFileInfo::exists(resolvePlanPath(name, planFile));
+        return isDownloadedJar(path) && downloadNamed(name) != nullptr && isOwnOrMissing &&
+                       isNameFree
+                   ? name
+                   : path;
+    });
 }
 
 void keepPathTargets(ClusterPlan &plan, const QString &oldPlanFile, const QString &newPlanFile)

@@ -14,8 +14,13 @@ QString resolvePlanPath(const QString &path, const QString &planFile);
 
 /// Applies resolvePlanPath() to the paths of the plan's jars, keystore, SSH key and
 /// local folders. The path of the product pack stays as it is, because DeploymentInput holds the
-/// resolved path separately.
+/// resolved path separately. A downloadable jar that is not where the plan says gets its name
+/// alone.
 void resolvePlanPaths(ClusterPlan &plan, const QString &planFile);
+
+/// Replaces the path of each jar that DAS Setup has downloaded, here or on the computer of the
+/// plan's author, with its name. useDownloadedJars() does the reverse.
+void nameDownloadedJars(ClusterPlan &plan, const QString &planFile);
 
 /// Prepares `plan` for being saved as `newPlanFile` instead of `oldPlanFile`, which is empty for an
 /// unsaved plan. If the folder changes, each relative path that refers to an existing file or

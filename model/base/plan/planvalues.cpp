@@ -189,6 +189,22 @@ ClusterPlan withOnlySettings(ClusterPlan plan, const std::function<bool(const Se
     return plan;
 }
 
+ClusterPlan withSettingsOfCopy(ClusterPlan plan)
+{
+    plan = withOnlySettings(plan,
+                            [](const Setting &setting) { return setting.inCopy != InCopy::Reset; });
+    PlanValueVisitor visitor(
+        {}, [](const QString & /*planKey*/, const Setting &setting, void *section) {
+            const QVariant value = setting.accessor.read(section);
+            const bool isUnset = value.typeId() == QMetaType::Int ? value.toInt() == 0
+                                                                  : valueToText(value).isEmpty();
+            if (setting.defaultValue != nullptr && (isUnset || setting.inCopy == InCopy::Reset))
+                setting.accessor.write(section, setting.defaultValue(section));
+        });
+    visitPlanSection(visitor, plan);
+    return plan;
+}
+
 void replaceValues(ClusterPlan &plan, SettingScope scope,
                    const std::function<QVariant(const QVariant &)> &replacement)
 {

@@ -34,6 +34,10 @@ void setValueAt(ClusterPlan &plan, const QString &planKey, const QVariant &value
 /// Gives each setting that has a Setting::defaultValue that value, as in a new plan.
 void useDefaultSettings(ClusterPlan &plan);
 
+/// Returns `plan` without unknown keys, and with the value of a new plan for each setting that a
+/// copy resets. So has a setting that `plan` leaves to the nodes, because new nodes have no value.
+ClusterPlan withSettingsOfCopy(ClusterPlan plan);
+
 /// Returns `plan` without unknown keys, and with the default value for each setting that `isKept`
 /// refuses. If it refuses all settings of a list, such as the nodes, the list has its default too.
 ClusterPlan withOnlySettings(ClusterPlan plan, const std::function<bool(const Setting &)> &isKept);

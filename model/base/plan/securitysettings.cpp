@@ -1,4 +1,4 @@
-// The rows of the object "security" in a plan file. settings.cpp has those of the other objects.
+// The rows of the object "security" in a plan file.
 #include "base/plan/settingaccessors.h"
 #include "base/plan/settings.h"
 
@@ -6,6 +6,7 @@ namespace das {
 
 namespace {
 
+using enum InCopy;
 using enum KeyPresence;
 using enum SettingScope;
 
@@ -24,8 +25,9 @@ constexpr Setting kSecuritySettings[]{
      .presence = Optional,
      .defaultValue = fixedDefault<true>,
      .scope = Cluster,
+     .inCopy = Reset,
      .meaning = "`true` gives all nodes [their own administrator "
-                "password](passwords.md#the-administrator-password). The default is `true`",
+                "password](security.md#the-administrator-password). The default is `true`",
      .label = QT_TRANSLATE_NOOP("das", "Set the administrator's pass&word"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Otherwise new nodes have the password of the product pack, which is admin.")},
@@ -33,15 +35,17 @@ constexpr Setting kSecuritySettings[]{
      .accessor = kStructMemberAccessor<&SecurityPlan::adminPasswordExists>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
+     .inCopy = Reset,
      .meaning = "DAS Setup enters `true` once that password exists, and then generates no other "
-                "one. Remove the key if you copy the plan for a new cluster"},
+                "one"},
     {.key = "ownClusterLogin"_L1,
      .accessor = kStructMemberAccessor<&SecurityPlan::hasClusterPassword>,
      .presence = Optional,
      .defaultValue = fixedDefault<true>,
      .scope = Cluster,
+     .inCopy = Reset,
      .meaning = "`true` makes Hazelcast and Spark ask for [the cluster "
-                "password](passwords.md#the-cluster-password). The default is `true`",
+                "password](security.md#the-cluster-password). The default is `true`",
      .label = QT_TRANSLATE_NOOP("das", "Admit only nodes with the cluster password"),
      .help = QT_TRANSLATE_NOOP(
          "das", "Sets groupPassword in axis2.xml and spark.authenticate in spark-defaults.conf. "
@@ -51,13 +55,15 @@ constexpr Setting kSecuritySettings[]{
      .accessor = kStructMemberAccessor<&SecurityPlan::clusterPasswordExists>,
      .presence = OmittedIfDefault,
      .scope = Cluster,
+     .inCopy = Reset,
      .meaning = "as `adminLoginExists`, for the cluster password"},
     {.key = "keystore"_L1,
      .accessor = kStructMemberAccessor<&SecurityPlan::keystore>,
      .presence = Optional,
      .defaultValue = defaultKeystore,
      .scope = LocalPath,
-     .meaning = "the keystore with [the cluster's key pair](passwords.md#the-clusters-key-pair). "
+     .inCopy = Reset,
+     .meaning = "the keystore with [the cluster's key pair](security.md#the-clusters-key-pair). "
                 "`new` means that it is still to be created, and `null` that the nodes keep their "
                 "key. The default is `new`, until the plan records one of the two passwords",
      .label = QT_TRANSLATE_NOOP("das", "&Keystore"),
@@ -68,6 +74,7 @@ constexpr Setting kSecuritySettings[]{
      .presence = Optional,
      .defaultValue = fixedDefault<true>,
      .scope = FilesIfSet,
+     .inCopy = Reset,
      .meaning = "`true` turns off the page of Spark's application, which [shows the keystore "
                 "password](../facts/ports.md#closed-servers). The default is `true`",
      .label = QT_TRANSLATE_NOOP("das", "Close the page of Spark's application"),
@@ -79,6 +86,7 @@ constexpr Setting kSecuritySettings[]{
      .presence = Optional,
      .defaultValue = fixedDefault<true>,
      .scope = FilesIfSet,
+     .inCopy = Reset,
      .meaning = "`true` turns off [the servers that the cluster does not "
                 "use](../facts/ports.md#closed-servers), such as Spark's REST server. The default "
                 "is `true`",
@@ -91,6 +99,7 @@ constexpr Setting kSecuritySettings[]{
      .presence = Optional,
      .defaultValue = fixedDefault<true>,
      .scope = FilesIfSet,
+     .inCopy = Reset,
      .meaning = "`true` turns off JMX for other processes and hosts. The default is `true`",
      .label = QT_TRANSLATE_NOOP("das", "Close remote JMX"),
      .help = QT_TRANSLATE_NOOP(
@@ -101,6 +110,7 @@ constexpr Setting kSecuritySettings[]{
      .presence = Optional,
      .defaultValue = fixedDefault<true>,
      .scope = FilesIfSet,
+     .inCopy = Reset,
      .meaning = "`true` lets only the node's own host reach its HTTP port. The default is `true`",
      .label = QT_TRANSLATE_NOOP("das", "Close plain HTTP to other hosts"),
      .help =
@@ -112,6 +122,7 @@ constexpr Setting kSecuritySettings[]{
      .presence = Optional,
      .defaultValue = fixedDefault<true>,
      .scope = Hosts,
+     .inCopy = Reset,
      .meaning = "`true` starts the servers with the umask 027, so that a log shipper needs their "
                 "group. A change applies at the next restart. The default is `true`",
      .label = QT_TRANSLATE_NOOP("das", "Hide logs and data from other users of the hosts"),

@@ -1,7 +1,8 @@
 #pragma once
 
 /// \file
-/// Creates the SettingAccessor for each kind of member. Only the rows of settings.cpp use this.
+/// Creates the SettingAccessor for each kind of member, and the forms that several settings have.
+/// Only the rows of the settings use this.
 
 #include "base/plan/settings.h"
 
@@ -108,5 +109,20 @@ inline constexpr SettingAccessor kServerTypeAccessor{
             names.append(type.name);
         return names;
     }};
+
+constexpr SettingForm portNumber(const char *ruleId)
+{
+    return {.kind = SettingForm::Kind::Number,
+            .ruleId = ruleId,
+            .minimum = 1,
+            .problem = QT_TRANSLATE_NOOP("das", "%1 is not a valid port"),
+            .reason = QT_TRANSLATE_NOOP("das", "Enter a port from 1 to 65535.")};
+}
+
+inline constexpr SettingForm kJavaFolder{
+    .kind = SettingForm::Kind::FullPath,
+    .ruleId = "java.home.not-absolute",
+    .problem = QT_TRANSLATE_NOOP("das", "The Java folder \"%1\" is not a full path"),
+    .reason = QT_TRANSLATE_NOOP("das", "The server is started from another folder.")};
 
 } // namespace das

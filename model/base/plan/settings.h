@@ -40,6 +40,13 @@ enum class SettingScope : quint8 {
     LocalPath,    ///< As ThisComputer, for paths that may be relative to the plan file.
 };
 
+/// Says what "New cluster like this one" does with a setting; see setup/rules/plancopy.h.
+enum class InCopy : quint8 {
+    Kept,
+    Renamed, ///< The copy gets a value that is derived from its name.
+    Reset,   ///< The copy gets the value of a new plan.
+};
+
 /// Describes one setting of the plan: how it is stored, labeled and accessed.
 struct Setting {
     /// The JSON key within the enclosing object, such as "masterCount".
@@ -50,6 +57,7 @@ struct Setting {
     /// the earlier settings of `section`. If this is null, it is the member's initial value.
     QVariant (*defaultValue)(const void *section) = nullptr;
     SettingScope scope;
+    InCopy inCopy;
     /// The connection tests whose results a change of the setting outdates.
     ServiceIds testedBy = {};
     /// The key's text in resources/guide/plan-file.md, in Markdown. tst_documents records the

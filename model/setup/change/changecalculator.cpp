@@ -34,6 +34,16 @@ bool hasVault(const NodeFiles &files, const ProductProfile &profile)
     return hasSecureVault(profile, settings);
 }
 
+/// Returns true if a node's installation folder is, on this computer, that of another cluster. Two
+/// clusters usually have the same path, and no password or key may pass from one to the other.
+bool isFolderOfOtherCluster(const ClusterPlan &plan, const Baseline &baseline,
+                            const NodeFiles &files)
+{
+    return baseline.kind == BaselineKind::Folder && files.hasRecord() &&
+           !baseline.node.wasImported() && files.record().identity.domain != plan.cluster.domain &&
+           !std::ranges::contains(plan.nodes, files.record().identity.address, &NodePlan::ip);
+}
+
 /// Fails if the plan describes a Secure Vault that `files` lack. `name` says whose files they are.
 Result<> checkPlannedVaultExists(const DeploymentInput &input, const NodeFiles &files,
                                  const QString &name)
@@ -139,7 +149,7 @@ const QList<ChangeCalculator::Member> &ChangeCalculator::members()
             baseline.kind == BaselineKind::Pack || baseline.belongsToOtherCluster
                 ? fail({})
                 : openBaseline(baseline, m_profile);
-        if (!files)
+        if (!files || isFolderOfOtherCluster(m_input.plan, baseline, *files))
             continue;
         PackFiles settings(files->current(), m_profile);
         const bool isMember = files->hasRecord() || baseline.node.wasImported() ||

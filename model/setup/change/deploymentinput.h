@@ -26,6 +26,8 @@ struct DeploymentInput {
     QString reason = {};
     /// The path of a zip of the last set, which counts in place of those in the output folder.
     QString previousZip = {};
+    /// The plans in other folders that the user has worked on, which may be of other clusters.
+    QStringList knownPlanFiles = {};
 };
 
 } // namespace das

@@ -75,7 +75,7 @@ QList<NodeLibrary> plannedSvnLibraries(const ProductProfile &profile, const Clus
             QString(id).replace(u'-', u"[^a-z0-9]"_s) + u"([-_][0-9][^/]*)?[.]jar$"_s;
         if (!libraries.value(id).isChosen)
             libraries[id] = {id, u"SVN client library %1"_s.arg(id), pattern,
-                             folder + u'/' + jar.section(u'/', -1), !isInDownloadFolder(jar)};
+                             folder + u'/' + jar.section(u'/', -1), !isDownloadedJar(jar)};
     }
     return libraries.values();
 }

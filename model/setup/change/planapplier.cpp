@@ -86,7 +86,8 @@ bool hasJar(const PackSource &pack, const QString &path, const std::optional<Pac
 
 Error unreadableJarError(const QString &path, const Error &readError)
 {
-    return path == kConnectorJ8Jar.name ? Error{downloadAdvice(kConnectorJ8Jar)} : readError;
+    const JarDownloadInfo *download = downloadNamed(path);
+    return download != nullptr ? Error{downloadAdvice(*download)} : readError;
 }
 
 /// Returns the jars to copy from this computer to the node, skipping those that the node has

@@ -2,6 +2,7 @@
 
 #include "base/pack/keytool.h"
 #include "base/pack/signingkey.h"
+#include "base/plan/otherclusters.h"
 #include "base/support/fileio.h"
 #include "base/support/log.h"
 #include "base/support/shellquote.h"
@@ -173,8 +174,26 @@ QString certificateImportCommand(const ClusterPlan &plan, const QString &certifi
         shellQuoted(plan.cluster.domain), shellQuoted(certificateFile));
 }
 
+QString newKeyPairAdvice()
+{
+    return Text::tr("Click New key pair on the Security page, or set security/keystore to \"new\"");
+}
+
+Result<> checkKeystoreIsNotShared(const ClusterPlan &plan, const QString &planFile,
+                                  const QStringList &knownFiles)
+{
+    const QString other = findOtherUserOfKeystore(plan, planFile, knownFiles);
+    if (other.isEmpty())
+        return {};
+    return fail(
+        Text::tr("The cluster of %1 has this keystore too, so it was not changed").arg(other) +
+            u". "_s + newKeyPairAdvice(),
+        plan.security.keystore);
+}
+
 Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &planFile,
-                                    const QString &password, CertificateRenewal renewal)
+                                    const QString &password, CertificateRenewal renewal,
+                                    const QStringList &knownPlanFiles)
 {
     if (!hasKeystoreFile(plan)) {
         const LoggedTask task(lcKeys(), u"create a key pair"_s);
@@ -188,6 +207,9 @@ Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &plan
                                    return saveKeyPair(path, keystore);
                                }));
     }
+    if (const Result<> own = checkKeystoreIsNotShared(plan, planFile, knownPlanFiles);
+        !own && renewal == CertificateRenewal::Renew)
+        return std::unexpected(own.error());
     const Result<PlanKeystore> key = readPlanKeystore(plan, password);
     if (!key)
         return std::unexpected(key.error());
@@ -209,6 +231,7 @@ Result<KeyPair> saveKeystoreOfNodes(const ClusterPlan &plan, const QString &plan
     const QFileInfo planned(plan.security.keystore);
     const bool canUsePlannedPath =
         hasKeystoreFile(plan) && planned.dir().exists() &&
+        findOtherUserOfKeystore(plan, planFile, {}).isEmpty() &&
         (!planned.exists() || readRegularFile(planned.filePath()) == keystore);
     return saveKeyPair(canUsePlannedPath ? planned.filePath() : unusedKeystorePath(planFile),
                        keystore);

@@ -60,10 +60,19 @@ struct KeyPair {
 ///
 /// A conversion and the renewal of a self-signed certificate run keytool, and fail without it. The
 /// function also fails if readPlanKeystore() does, if a file cannot be written, or if it is asked
-/// to renew the certificate of a foreign authority. A failure leaves the existing keystore
+/// to renew the certificate of a foreign authority, or in the keystore of another cluster;
+/// `knownPlanFiles` is passed to findOtherUserOfKeystore(). A failure leaves the existing keystore
 /// unchanged.
 Result<KeyPair> ensureKeyPairExists(const ClusterPlan &plan, const QString &planFile,
-                                    const QString &password, CertificateRenewal renewal);
+                                    const QString &password, CertificateRenewal renewal,
+                                    const QStringList &knownPlanFiles = {});
+
+/// Fails if the plan of another cluster names the keystore of `plan`, which then must not change.
+Result<> checkKeystoreIsNotShared(const ClusterPlan &plan, const QString &planFile,
+                                  const QStringList &knownFiles = {});
+
+/// Returns instructions for giving a cluster another key pair.
+QString newKeyPairAdvice();
 
 /// Saves a JKS `keystore` that was read from a node, and writes its certificate file. It gets the
 /// plan's path if that file is missing or the same, and otherwise a new name next to `planFile`.

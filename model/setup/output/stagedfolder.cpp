@@ -4,12 +4,15 @@
 #include "base/support/posixfile.h"
 #include "base/support/sha256.h"
 #include "base/support/text.h"
+#include "setup/output/filemoves.h"
 
 #include <QDir>
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+
+#include <unistd.h>
 
 #include <algorithm>
 #include <list>
@@ -27,6 +30,7 @@ const QString kExportFileListName = u".das-setup-files"_s;
 /// identifies the plan that was exported.
 const QByteArray kPlanIdentityLinePrefix = "#plan ";
 const QByteArray kExportNoteLinePrefix = "#note ";
+const QString kMoveJournalName = u"moves"_s; ///< A file in the temporary folder.
 
 /// Returns the text that follows the hash in a line of the list of exported files: two spaces, the
 /// file `name` and a line break.
@@ -53,8 +57,26 @@ QJsonObject planIdentity(const DeploymentInput &input)
     return owner;
 }
 
+/// Removes the temporary folders that killed exports have left in `target`, because they contain
+/// passwords, after taking back their moves. A folder may belong to a running export if it is
+/// locked or still empty. Such a folder is kept.
+void takeBackKilledExports(const QString &target)
+{
+    for (const QFileInfo &info :
+         QDir(target).entryInfoList({u".das-setup-??????"_s}, QDir::Dirs | QDir::Hidden)) {
+        QDir folder(info.filePath());
+        if (const FolderLock lock(folder.path());
+            lock.isHeld() && info.ownerId() == ::geteuid() && !folder.isEmpty() &&
+            takeBackMoves(target, folder.filePath(kMoveJournalName)))
+            folder.removeRecursively();
+    }
+}
+
+/// Returns the list of the last complete export. Whatever reads an export begins here, and so never
+/// sees files of two exports together.
 QByteArray readExportFileList(const QString &folder)
 {
+    takeBackKilledExports(folder);
     return readFile(folder + u'/' + kExportFileListName).value_or(QByteArray());
 }
 
@@ -93,91 +115,6 @@ bool isSamePlan(const QJsonObject &current, const QJsonObject &recorded)
                                [&nodes](const QJsonValue &node) { return nodes.contains(node); });
 }
 
-/// Moves the files of an export from their temporary folder to the output folder. Unless keep() is
-/// called, the destructor undoes all moves.
-class FileMoveTransaction {
-public:
-    FileMoveTransaction(QString staged, QString replaced, QString folder)
-        : m_stagedFolder(std::move(staged)),
-          m_folderForReplacedFiles(std::move(replaced)),
-          m_folder(std::move(folder))
-    {
-    }
-    ~FileMoveTransaction()
-    {
-        if (m_isRollbackDisabled)
-            return;
-        for (const QString &name : m_filesMovedToTarget)
-            QFile::remove(m_folder + u'/' + name);
-        while (!m_movedFiles.isEmpty()) {
-            const MovedFile moved = m_movedFiles.takeLast();
-            QFile::rename(moved.currentPath, moved.originalPath);
-        }
-    }
-    Q_DISABLE_COPY_MOVE(FileMoveTransaction)
-
-    /// Moves the file `name` from the temporary folder to the output folder. If
-    /// `backsUpExistingFile` is true, a file that is already there is renamed to a backup copy
-    /// instead of being replaced.
-    Result<> place(const QString &name, bool backsUpExistingFile)
-    {
-        const QString target = m_folder + u'/' + name;
-        if (QFileInfo::exists(target)) {
-            if (Result<> movedAside =
-                    moveAside(target, backsUpExistingFile ? target + kBackupCopySuffix
-                                                          : m_folderForReplacedFiles + u'/' + name);
-                !movedAside)
-                return movedAside;
-        }
-        if (Result<> placed = renameFile(m_stagedFolder + u'/' + name, target); !placed)
-            return placed;
-        m_filesMovedToTarget.append(name);
-        return {};
-    }
-    /// Renames the file `target` to `destination`, replacing a copy that an earlier export left
-    /// there.
-    Result<> moveAside(const QString &target, const QString &destination)
-    {
-        if (QFileInfo(destination).isFile()) {
-            if (Result<> movedAside = moveAside(
-                    destination, m_folderForReplacedFiles + destination.sliced(m_folder.size()));
-                !movedAside)
-                return movedAside;
-        }
-        return renameFile(target, destination).transform([&] {
-            m_movedFiles.append({destination, target});
-        });
-    }
-    void keep() { m_isRollbackDisabled = true; }
-
-private:
-    /// A file that was moved out of the way, and is moved back unless keep() is called.
-    struct MovedFile {
-        QString currentPath;
-        QString originalPath;
-    };
-
-    QString m_stagedFolder;
-    QString m_folderForReplacedFiles;
-    QString m_folder;
-    QStringList m_filesMovedToTarget;
-    QList<MovedFile> m_movedFiles;
-    bool m_isRollbackDisabled = false;
-};
-
-/// Removes the temporary folders that crashed exports left in `target`, because they may contain
-/// passwords. A folder may belong to a running export if it is locked or has no subfolder "new"
-/// yet. Such a folder is kept.
-void removeAbandonedStagingFolders(const QString &target)
-{
-    for (const QString &name :
-         QDir(target).entryList({u".das-setup-??????"_s}, QDir::Dirs | QDir::Hidden)) {
-        QDir folder(target + u'/' + name);
-        if (const FolderLock lock(folder.path()); lock.isHeld() && folder.exists(u"new"_s))
-            folder.removeRecursively();
-    }
-}
-
 } // namespace
 
 Result<> refuseFolderOfOtherPlan(const QString &folder, const DeploymentInput &input)
@@ -204,6 +141,11 @@ bool containsForeignFiles(const QString &folder, const QStringList &names)
            });
 }
 
+QDateTime lastExportTime(const QString &folder)
+{
+    return QFileInfo(folder + u'/' + kExportFileListName).lastModified();
+}
+
 QByteArray readExportNote(const QString &folder)
 {
     return readExportedLine(folder, kExportNoteLinePrefix);
@@ -228,7 +170,6 @@ StagedFolder::StagedFolder(const QString &target, const DeploymentInput &input)
       m_stagingFolder(m_targetFolder + u"/.das-setup-XXXXXX"_s),
       m_stagingLock(m_stagingFolder.path())
 {
-    removeAbandonedStagingFolders(m_targetFolder);
     if (!m_targetFolderGuard.exists() || !m_stagingFolder.isValid() ||
         !QDir().mkpath(stagedFilesFolder()) || !QDir().mkpath(replacedFilesFolder()))
         m_state = fail(Text::tr("cannot be written to: %1; choose another folder")
@@ -346,27 +287,36 @@ Result<QStringList> StagedFolder::place()
         createdFolders.emplace_front(m_targetFolder + u'/' + folder);
         QDir().mkpath(replacedFilesFolder() + u'/' + folder);
     }
-    FileMoveTransaction fileMoves(stagedFilesFolder(), replacedFilesFolder(), m_targetFolder);
+    const QString staging = QFileInfo(m_stagingFolder.path()).fileName();
+    QList<FileMove> moves;
     QStringList paths;
+    const auto discard = [&](const QString &name) {
+        if (QFileInfo(m_targetFolder + u'/' + name).isFile())
+            moves.append({.from = name, .to = staging + u"/old/"_s + name});
+    };
+    const auto keepAsBackupCopy = [&](const QString &name) {
+        discard(name + kBackupCopySuffix);
+        moves.append({.from = name, .to = name + kBackupCopySuffix});
+        paths.append(m_targetFolder + u'/' + name + kBackupCopySuffix);
+    };
     for (const QString &name : std::as_const(m_stagedFileNames)) {
-        const bool backsUpExistingFile = mustPreserveExistingFile(name, previousFileList);
-        if (const Result<> placed = fileMoves.place(name, backsUpExistingFile); !placed)
-            return std::unexpected(placed.error());
-        paths.append(m_targetFolder + u'/' + name);
-        if (backsUpExistingFile)
-            paths.append(paths.last() + kBackupCopySuffix);
+        if (name != kExportFileListName)
+            paths.append(m_targetFolder + u'/' + name);
+        if (mustPreserveExistingFile(name, previousFileList))
+            keepAsBackupCopy(name);
+        else
+            discard(name);
+        moves.append({.from = staging + u"/new/"_s + name, .to = name});
     }
-    paths.removeLast(); // Do not report the export's own bookkeeping file, which comes last.
     for (const QString &name : std::as_const(m_outdatedFileNames)) {
-        const QString path = m_targetFolder + u'/' + name;
-        if (!previousFileList.contains(checksumLineSuffix(name)))
-            continue; // Leave files alone that no earlier export wrote.
-        paths.append(path + kBackupCopySuffix);
-        if (const Result<> movedAside = fileMoves.moveAside(path, paths.last()); !movedAside)
-            return std::unexpected(movedAside.error());
+        if (previousFileList.contains(checksumLineSuffix(name))) // Other files are the user's.
+            keepAsBackupCopy(name);
     }
-    fileMoves.keep();
-    return paths;
+    const QString journal = m_stagingFolder.filePath(kMoveJournalName);
+    const Result<> moved = moveFiles(m_targetFolder, moves, journal);
+    // The folder then has files that could not be moved back, which the next export tries again.
+    m_stagingFolder.setAutoRemove(!QFileInfo::exists(journal));
+    return moved.transform([&paths] { return paths; });
 }
 
 } // namespace das

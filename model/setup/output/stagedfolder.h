@@ -2,13 +2,15 @@
 
 /// \file
 /// Writes the files of an export all at once or not at all, without losing files that the user has
-/// edited. The export of bundles uses it.
+/// edited. The export of bundles uses it. If an export is killed, the next function that reads its
+/// folder restores the previous files.
 
 #include "base/support/posixfile.h"
 #include "base/support/result.h"
 #include "setup/change/deploymentinput.h"
 
 #include <QByteArray>
+#include <QDateTime>
 #include <QJsonObject>
 #include <QSet>
 #include <QString>
@@ -24,6 +26,9 @@ bool belongsToOtherPlan(const QString &folder, const DeploymentInput &input);
 
 /// Returns true if `folder` has one of the files or folders `names`, but no record of an export.
 bool containsForeignFiles(const QString &folder, const QStringList &names);
+
+/// Returns when the last export to `folder` was written, or an invalid time if there is none.
+QDateTime lastExportTime(const QString &folder);
 
 /// Returns the JSON that the last export to `folder` has passed to StagedFolder::addNote(), if any.
 QByteArray readExportNote(const QString &folder);

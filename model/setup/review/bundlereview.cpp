@@ -1,8 +1,10 @@
 #include "setup/review/bundlereview.h"
 
+#include "base/pack/laterfiles.h"
 #include "base/pack/packinspection.h"
 #include "base/support/fileio.h"
 #include "base/support/languages.h"
+#include "base/support/oneline.h"
 #include "base/support/sha256.h"
 #include "base/support/text.h"
 #include "setup/change/nodesettings.h"
@@ -11,9 +13,13 @@
 #include "setup/change/settingrisks.h"
 #include "setup/output/bundle.h"
 #include "setup/output/clientsteps.h"
+#include "setup/output/stagedfolder.h"
 #include "setup/review/earlierbundles.h"
 #include "setup/review/offlinereview.h"
 #include "setup/review/reviewedchange.h"
+#include "setup/rules/ruletools.h"
+
+#include <QFileInfo>
 
 #include <algorithm>
 
@@ -278,6 +284,26 @@ QStringList findRisksOnNodes(const OfflineReview &planned, const ClusterPlan &pl
     return names;
 }
 
+/// Returns the user's own files in an unpacked product pack that no bundle carries, and that the
+/// bundles in `folder` have not named yet.
+QStringList findFilesLeftInPack(const DeploymentInput &input, const Comparison &comparison,
+                                const QString &folder)
+{
+    const Result<std::unique_ptr<PackSource>> pack =
+        QFileInfo(input.source).isDir() ? openPack(input.source) : fail({});
+    // In a node's folder, it is the deployment or the server that has changed the files.
+    if (!pack || !bytesOrEmpty(**pack, kRecordPath).isEmpty())
+        return {};
+    QStringList paths = findFilesAddedToPack(
+        (*pack)->describe({}).chopped(1), folder.isEmpty() ? QDateTime() : lastExportTime(folder));
+    paths.removeIf([&comparison](const QString &path) {
+        return std::ranges::any_of(comparison.pending, [&path](const PendingChanges &node) {
+            return node.changes.findFile(path) != nullptr;
+        });
+    });
+    return paths;
+}
+
 /// Returns the value of BundleReview::changes for the bundles of `input` in `folder`.
 QList<ClusterChange> changesWithNewSet(const OfflineReview &planned, const DeploymentInput &input,
                                        const EarlierBundles &earlier, const QString &folder)
@@ -348,6 +374,7 @@ Result<BundleReview> reviewBundles(const DeploymentInput &input, const QString &
         const QStringList missingNames = namesOf(passwords, Password::State::Missing);
         BundleReview result{whole.review, passwordRequestFor(input, whole.comparison)};
         result.needsFirstKeyPair = whole.comparison.needsFirstKeyPair;
+        const QStringList leftPaths = findFilesLeftInPack(input, whole.comparison, folder);
         if (missingNames.isEmpty())
             result.secretWarnings = describeReplacedSecrets(input, whole.comparison, earlier);
         // Copies of the nodes' files tell more than the bundles that were installed in them.
@@ -370,6 +397,12 @@ Result<BundleReview> reviewBundles(const DeploymentInput &input, const QString &
             }))
             result.review.notes.append(Text::tr("An entry in the list of earlier sets cannot be "
                                                 "read. The runbook names it, but not its steps."));
+        result.review.leavesFilesInPack = !leftPaths.isEmpty();
+        if (!leftPaths.isEmpty())
+            result.review.notes.append(Text::tr("No bundle carries these files, which were added "
+                                                "to the unpacked product pack or edited there: %1. "
+                                                "Give them to the nodes' administrators yourself.")
+                                           .arg(oneLine(joinFirstFewNames(leftPaths))));
         // node.sh asks the node's administrator about the other risks.
         result.review.risks.removeIf(
             [](Risk risk) { return std::ranges::count(kExportRisks, risk) == 0; });

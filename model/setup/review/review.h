@@ -109,6 +109,7 @@ struct Review {
     QStringList settingRisks = {};
     /// If set, question() returns this translated text, which is empty if nothing is to be asked.
     std::optional<QString> ownQuestion = {};
+    bool leavesFilesInPack = false; ///< True if `notes` names own files that no bundle carries.
 
     /// Returns true if a setting, a file, a start command or the set of nodes changes,
     /// or if a node is out of step.

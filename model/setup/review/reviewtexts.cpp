@@ -288,15 +288,15 @@ bool Review::hasRefusedNodes() const
 
 QString Review::describeBaselines() const
 {
+    const bool differs = hasChanges() || leavesFilesInPack;
     if (earlierBundles && !earlierBundles->author.isEmpty())
-        return (hasChanges()
-                    ? Text::tr("Compared with the folders that were written on %1.")
-                    : Text::tr("Nothing differs from the folders that were written on %1."))
+        return (differs ? Text::tr("Compared with the folders that were written on %1.")
+                        : Text::tr("Nothing differs from the folders that were written on %1."))
             .arg(earlierBundles->time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"_s));
     if (earlierBundles)
-        return (hasChanges() ? Text::tr("Compared with the bundles of %1. A node that has not "
-                                        "installed those also gets their changes.")
-                             : Text::tr("Nothing differs from the bundles of %1."))
+        return (differs ? Text::tr("Compared with the bundles of %1. A node that has not "
+                                   "installed those also gets their changes.")
+                        : Text::tr("Nothing differs from the bundles of %1."))
             .arg(earlierBundles->time.toLocalTime().toString(u"yyyy-MM-dd HH:mm"_s));
     QStringList sentences;
     // Over SSH, the pack is the baseline only of a node that was seen to have its files.

@@ -87,8 +87,14 @@ QString clusteringDomainForName(const QString &clusterName)
 
 void nameNewCluster(ClusterPlan &plan, const QString &clusterName)
 {
+    const ClusterPlan before = plan;
     renameDefaultDatabases(plan, clusterName);
     plan.name = clusterName;
+    for (qsizetype i = 0; i < plan.nodes.size(); ++i) {
+        const QString &database = before.nodes[i].database;
+        if (!database.isEmpty() && database == suggestLocalDatabaseName(before, i))
+            plan.nodes[i].database = suggestLocalDatabaseName(plan, i);
+    }
     plan.cluster.domain = clusteringDomainForName(clusterName);
 }
 

@@ -61,7 +61,10 @@ PackInspectionResults inspectFoldersAndJars(const JarSearchPaths &paths,
     for (const QString &folder : paths.installationFolders)
         files.realPathByFolder.insert(folder,
                                       realFolderPath(resolvePlanPath(folder, input.planFile)));
+    if (const QString &keystore = input.plan.security.keystore; hasKeystoreFile(input.plan))
+        files.realPathByFolder.insert(keystore, realFolderPath(keystore));
     files.peers = findCopiedPeers(input, files.homes);
+    files.otherPlans = readOtherPlans(input.plan, input.planFile, input.knownPlanFiles);
     return files;
 }
 

@@ -17,8 +17,9 @@ struct PlanInspection {
     QList<Issue> errorsThatBlock(PlanUse use) const;
 };
 
-/// Reads the product pack, the nodes' folders on this computer, the jars and the keystore, and runs
-/// all rules. The function blocks on file access, and runs keytool for a PKCS #12 keystore.
+/// Reads the product pack, the nodes' folders on this computer, the jars, the keystore and the
+/// other plans, and runs all rules. The function blocks on file access, and runs keytool for a PKCS
+/// #12 keystore.
 PlanInspection inspectPlan(const DeploymentInput &input);
 
 /// Fails with the first error of inspectPlan() that blocks `use`.

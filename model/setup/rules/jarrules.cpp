@@ -129,16 +129,15 @@ QList<UnidentifiedJar> findUnidentifiedJars(const RuleInput &input)
                                        const Fix &fix) {
         const auto jar = input.packs.jars.jarInfoByPathInPlan.constFind(path);
         if (!path.isEmpty() && jar != input.packs.jars.jarInfoByPathInPlan.constEnd() &&
-            !jar->wasManifestRead)
+            !jar->wasManifestRead && !awaitsDownload(path, input.packs.jars))
             jars.append({.planKey = planKey,
                          .path = path,
                          .isDamaged = jar->isDamaged,
                          .fix = unusableJarFix(fix)});
     };
     for (const DatabaseConnection &connection : input.plan.connections) {
-        if (!awaitsDriverDownload(connection, input.packs.jars))
-            addIfUnidentified(connectionPlanKey(connection, "driverJar"_L1), connection.driverJar,
-                              missingDriverFix(input, connection));
+        addIfUnidentified(connectionPlanKey(connection, "driverJar"_L1), connection.driverJar,
+                          missingDriverFix(input, connection));
     }
     if (input.plan.deploymentSync.kind == DeploymentSyncKind::Svn) {
         for (const QString &path : input.plan.deploymentSync.clientJars)
@@ -169,17 +168,23 @@ void checkDamagedJars(const RuleInput &input, Issues &issues)
     }
 }
 
-void checkDriverIsDownloaded(const RuleInput &input, Issues &issues)
+void checkJarsAreDownloaded(const RuleInput &input, Issues &issues)
 {
-    if (input.packs.jars.downloadedNames.contains(kConnectorJ8Jar.name))
+    if (std::ranges::none_of(jarPathsInPlan(input.plan), downloadNamed))
         return;
-    for (const DatabaseConnection &connection : input.plan.connections) {
-        if (awaitsDriverDownload(connection, input.packs.jars) &&
-            jarFileNames(missingJars(input.plan, input.packs)).contains(kConnectorJ8Jar.name))
-            return issues.add(connectionPlanKey(connection, "driverJar"_L1),
-                              Text::tr("%1 is not on this computer yet").arg(kConnectorJ8Jar.name),
-                              {}, missingDriverFix(input, connection));
-    }
+    QStringList missingNames = jarFileNames(missingJars(input.plan, input.packs));
+    const auto report = [&](const QString &planKey, const QString &name, const auto &createFix) {
+        if (awaitsDownload(name, input.packs.jars) &&
+            !input.packs.jars.downloadedNames.contains(name) && missingNames.removeOne(name))
+            issues.add(planKey, Text::tr("%1 is not on this computer yet").arg(name), {},
+                       createFix());
+    };
+    for (const DatabaseConnection &connection : input.plan.connections)
+        report(connectionPlanKey(connection, "driverJar"_L1), connection.driverJar,
+               [&] { return missingDriverFix(input, connection); });
+    for (const QString &name : input.plan.deploymentSync.clientJars)
+        report(u"deploymentSync/clientJars"_s, name,
+               [&input] { return missingSvnClientFix(input); });
 }
 
 /// If encryption `isOptional`, a driver must either not encrypt, or know all default parameters.
@@ -227,7 +232,7 @@ void checkDriverKnowsSslMode(const RuleInput &input, Issues &issues)
 }
 
 constexpr Rule kJarRules[] = {
-    {"jar.not-downloaded", Severity::Warning, checkDriverIsDownloaded, "databases, drivers",
+    {"jar.not-downloaded", Severity::Warning, checkJarsAreDownloaded, "databases, drivers",
      kBlocksNothing, IssueFlag::MissingJar},
     {"mysql.url-options.ssl-mode", Severity::Error, checkDriverKnowsSslMode,
      "databases, server certificate", kBlocksWriting},

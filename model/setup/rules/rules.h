@@ -118,6 +118,8 @@ std::span<const Rule> databaseNameRules();
 /// Returns the rules about values that are valid alone, but not together, such as two nodes of one
 /// role on one host.
 std::span<const Rule> relationRules();
+/// Returns the rules about what a plan shares with the plans of other clusters.
+std::span<const Rule> otherClusterRules();
 std::span<const Rule> unusedKeyRules();
 /// Returns the validation rules about the names and locations of the databases that all nodes use.
 std::span<const Rule> databaseRules();

@@ -20,13 +20,13 @@ DAS_LOGGING_CATEGORY(lcRules, "rules")
 namespace {
 
 /// Returns the rule tables of all topics, in the order in which they run.
-std::array<std::span<const Rule>, 19> allRuleTables()
+std::array<std::span<const Rule>, 20> allRuleTables()
 {
     return {clusterRules(),        nodeRules(),         portRules(),     connectionRules(),
             unusedKeyRules(),      jarRules(),          databaseRules(), eventStoreRules(),
             deploymentSyncRules(), sparkRules(),        packRules(),     insecureDefaultsRules(),
             keystoreRules(),       sshRules(),          textRules(),     formRules(),
-            addressRules(),        databaseNameRules(), relationRules()};
+            addressRules(),        databaseNameRules(), relationRules(), otherClusterRules()};
 }
 
 /// Returns the position of each setting in the plan file, for sorting issues. The keys are paths

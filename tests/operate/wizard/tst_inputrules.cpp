@@ -107,6 +107,7 @@ void pressEditingKeys(test::SimulatedUser &user)
 void forEachPopover(test::SimulatedUser &user, const std::function<void(Popover &)> &inspect)
 {
     SetupWizard &wizard = user.driver().wizard();
+    user.driver().dialogs().shouldAcceptQuestions = false; // Some buttons open a question instead.
     QSet<QString> names;
     const auto inspectOpenPopover = [&] {
         for (Popover *popover : wizard.findChildren<Popover *>()) {

@@ -361,6 +361,7 @@ private slots:
         for (const QString &named : {plan.connection().driverJar,
                                      u"/home/other/das-setup/jars/"_s + kConnectorJ8Jar.name}) {
             plan.connection().driverJar = named;
+            resolvePlanPaths(plan, m_folder->filePath(u"orders.dasplan"_s));
             useDownloadedJars(plan, packs);
             QCOMPARE(loadedDrivers(plan, defaultDatabaseType(), packs.source->driverPaths),
                      QStringList{download});

@@ -477,8 +477,10 @@ void TestPackRules::every_pack_rule_has_a_test_row()
         for (const QString &line : trace.issueLines)
             testedRuleIds.insert(line.section(u' ', 1, 1));
     }
+    // tst_secondcluster has the rules about the files of other plans.
     for (const QString &id : ruleIds())
-        QVERIFY2(!test::isPackContentRule(id) || testedRuleIds.contains(id),
+        QVERIFY2(!test::isPackContentRule(id) || testedRuleIds.contains(id) ||
+                     id.startsWith("other-cluster."_L1),
                  qPrintable(id + u" has no row"_s));
 }
 

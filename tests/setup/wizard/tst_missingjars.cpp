@@ -126,6 +126,37 @@ private slots:
         QCOMPARE(driver.session().plan().connection().driverJar, QString());
     }
 
+    void jar_of_another_computer_is_downloaded_again()
+    {
+        WizardWithoutDriver window;
+        window.installMaven("echo '[ERROR] the download was tried'; exit 1");
+        test::WizardDriver &driver = window.driver;
+        driver.session().update({}, [](ClusterPlan &plan) {
+            plan.connection().driverJar = u"/home/author/postgresql-42.2.29.jar"_s;
+        });
+        QVERIFY(driver.wizard().goToStep(u"review"_s));
+        driver.waitForDetail(u"This computer cannot read postgresql-42.2.29.jar"_s);
+        driver.click(u"replaceJarsButton"_s);
+        driver.waitForDetail(u"the download was tried"_s);
+    }
+
+    void downloaded_jar_is_saved_by_its_name()
+    {
+        WizardWithoutDriver window;
+        PlanSession &session = window.driver.session();
+        session.update({}, [](ClusterPlan &plan) {
+            addJarToPlan(plan, jarDownloadFolder() + u"/postgresql-42.2.29.jar"_s);
+        });
+        QVERIFY_OK(session.save(session.filePath()));
+        QVERIFY(readFile(session.filePath())
+                    .value()
+                    .contains(R"("driverJar": "postgresql-42.2.29.jar")"));
+        QVERIFY_OK(session.open(session.filePath()));
+        QVERIFY(window.driver.wizard().goToStep(u"review"_s));
+        window.driver.waitForDetail(u"Without the database driver"_s);
+        QVERIFY(!window.driver.detail().contains(u"cannot read"_s));
+    }
+
     void cancelled_download_can_be_started_again()
     {
         WizardWithoutDriver window;

@@ -133,6 +133,7 @@ private slots:
         setDomain(driver, u"typed"_s);
         QTRY_VERIFY(readFile(path)->contains("typed"));
 
+        driver.dialogs().shouldAcceptQuestions = false; // The file is not reloaded.
         const QByteArray editedElsewhere = *readFile(path) + "\n";
         QVERIFY_OK(writeFile(path, editedElsewhere, kPublicFileMode));
         setDomain(driver, u"more"_s);

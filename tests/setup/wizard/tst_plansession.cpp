@@ -12,6 +12,7 @@
 #include "support/wizarddriver.h"
 
 #include <QApplication>
+#include <QDir>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
@@ -274,6 +275,10 @@ private slots:
         session.start(plan, true);
         const QSignalSpy changes(&session, &PlanSession::planChanged);
         const QString name = kConnectorJ8Jar.name;
+        QVERIFY(QDir().mkpath(jarDownloadFolder()));
+        QVERIFY_OK(writeFile(jarDownloadFolder() + u'/' + name, {}, kPublicFileMode));
+        const auto removeJar =
+            qScopeGuard([&] { QFile::remove(jarDownloadFolder() + u'/' + name); });
         session.inspectedFiles().setFoldersAndJars({{}, {}, {{}, {}, {name}}});
         QCOMPARE(deploymentInputFromSession(session).plan.connection().driverJar,
                  jarDownloadFolder() + u'/' + name);

@@ -39,8 +39,8 @@ private slots:
         addRecentPlan(savePair(driver, u"Orders"_s));
         driver.wizard().showStartPage();
         for (const QString &name :
-             {u"sandboxButton"_s, u"openPlanButton"_s, u"recentPlanButton"_s, u"languageButton"_s,
-              u"startHelpButton"_s, u"newClusterButton"_s}) {
+             {u"sandboxButton"_s, u"openPlanButton"_s, u"recentPlanButton"_s, u"copyPlanButton"_s,
+              u"languageButton"_s, u"startHelpButton"_s, u"newClusterButton"_s}) {
             QTest::keyClick(QApplication::focusWidget(), Qt::Key_Tab);
             QCOMPARE(QApplication::focusWidget()->objectName(), name);
         }

@@ -140,6 +140,25 @@ void openAcceptRejectMessageBox(QMessageBox *box, const QString &acceptText,
     box->open();
 }
 
+/// Opens `box` with a button for each value of the enumeration `Answer`, in its order: the main
+/// answer, the alternative, and the one that cancels.
+template <typename Answer>
+void openThreeWayMessageBox(QMessageBox *box, const QStringList &texts,
+                            const std::function<void(Answer)> &callback)
+{
+    const QList<QPushButton *> buttons{box->addButton(texts[0], QMessageBox::AcceptRole),
+                                       box->addButton(texts[1], QMessageBox::DestructiveRole),
+                                       box->addButton(texts[2], QMessageBox::RejectRole)};
+    setEmphasis(*buttons.first(), ButtonEmphasis::Main);
+    box->setDefaultButton(buttons.first());
+    box->setEscapeButton(buttons.last());
+    QObject::connect(box, &QMessageBox::finished, box, [box, buttons, callback] {
+        const qsizetype index = buttons.indexOf(box->clickedButton());
+        callback(Answer(index < 0 ? buttons.size() - 1 : index));
+    });
+    box->open();
+}
+
 } // namespace
 
 Dialogs::Dialogs(QWidget *window) : m_window(window) {}
@@ -185,24 +204,20 @@ void Dialogs::chooseFolder(const QString &title, const QString &fileCategory,
 
 void Dialogs::askToSave(const QString &planName, const std::function<void(SaveAnswer)> &callback)
 {
-    QMessageBox *box =
-        newMessageBox(m_window, tr("Save changes to %1 before closing?").arg(planName));
-    QPushButton *saveButton = box->addButton(tr("&Save"), QMessageBox::AcceptRole);
-    QPushButton *discardButton =
-        box->addButton(tr("&Close without saving"), QMessageBox::DestructiveRole);
-    QPushButton *keepEditingButton = box->addButton(tr("&Keep editing"), QMessageBox::RejectRole);
-    setEmphasis(*saveButton, ButtonEmphasis::Main);
-    box->setDefaultButton(saveButton);
-    box->setEscapeButton(keepEditingButton);
-    connect(box, &QMessageBox::finished, box, [box, saveButton, discardButton, callback] {
-        if (box->clickedButton() == saveButton)
-            callback(SaveAnswer::Save);
-        else if (box->clickedButton() == discardButton)
-            callback(SaveAnswer::CloseWithoutSaving);
-        else
-            callback(SaveAnswer::KeepEditing);
-    });
-    box->open();
+    openThreeWayMessageBox(
+        newMessageBox(m_window, tr("Save changes to %1 before closing?").arg(planName)),
+        {tr("&Save"), tr("&Close without saving"), tr("&Keep editing")}, callback);
+}
+
+void Dialogs::askToMove(const QString &planName, const std::function<void(MoveAnswer)> &callback)
+{
+    openThreeWayMessageBox(
+        newMessageBox(
+            m_window, tr("Move %1 to another file?").arg(planName),
+            tr("It stays the same cluster, and takes its passwords along. The old file is "
+               "removed, and its keystore and bundles stay where they are. A second "
+               "cluster needs its own databases and secrets.")),
+        {tr("&Move..."), tr("&New cluster like this one"), tr("Cancel")}, callback);
 }
 
 void Dialogs::ask(const QString &text, const QString &detail, const QString &acceptText,

@@ -16,6 +16,7 @@
 namespace das {
 
 enum class SaveAnswer : quint8 { Save, CloseWithoutSaving, KeepEditing };
+enum class MoveAnswer : quint8 { Move, NewCluster, Cancel };
 
 /// Opens the wizard's modal dialogs. Each function returns immediately and passes the user's answer
 /// to a callback later, so that no nested event loop runs.
@@ -42,6 +43,9 @@ public:
     /// Asks whether to save the unsaved changes of the plan `planName` before closing it.
     virtual void askToSave(const QString &planName,
                            const std::function<void(SaveAnswer)> &callback);
+    /// Asks whether "Save plan as" is to move the plan `planName`, or to start a second cluster.
+    virtual void askToMove(const QString &planName,
+                           const std::function<void(MoveAnswer)> &callback);
     /// Asks a question with two buttons, whose texts should be verbs. `callback` receives true if
     /// the user clicks the button labelled `acceptText`.
     virtual void ask(const QString &text, const QString &detail, const QString &acceptText,

@@ -5,6 +5,7 @@
 #include "frame/session/background.h"
 #include "frame/session/generatedpasswords.h"
 #include "frame/session/plansession.h"
+#include "frame/session/recentplans.h"
 
 #include <QPointer>
 
@@ -64,6 +65,15 @@ void ClusterKeys::createKeyPairIfMissing()
     else if (!m_session.filePath().isEmpty() &&
              std::ranges::count(nameIssues, Severity::Error, &Issue::severity) == 0)
         createOrRenewKeystore(CertificateRenewal::Keep);
+}
+
+void ClusterKeys::replaceKeyPair()
+{
+    m_createdKeystorePath.clear();
+    m_session.update(tr("change of the keystore"), [](ClusterPlan &plan) {
+        plan.security.keystore = kNewKeystorePathPlaceholder;
+    });
+    createKeyPairIfMissing();
 }
 
 void ClusterKeys::createOrRenewKeystore(CertificateRenewal renewal)
@@ -137,9 +147,9 @@ void ClusterKeys::startKeystoreInspection()
 
 void ClusterKeys::startKeyJob(CertificateRenewal renewal)
 {
-    m_keyJobWatcher.setFuture(
-        runInBackground(ensureKeyPairExists, planWithAbsoluteKeystorePath(), m_session.filePath(),
-                        m_session.passwords().all().value(kKeystorePasswordName), renewal));
+    m_keyJobWatcher.setFuture(runInBackground(
+        ensureKeyPairExists, planWithAbsoluteKeystorePath(), m_session.filePath(),
+        m_session.passwords().all().value(kKeystorePasswordName), renewal, recentPlanPaths()));
 }
 
 void ClusterKeys::finish(const Result<KeyPair> &pair)

@@ -28,6 +28,8 @@ public:
     /// file. Also does nothing while the nodes have validation errors, because the certificate
     /// contains their names.
     void createKeyPairIfMissing();
+    /// Gives the plan a new key pair in new files. The previous keystore stays as it is.
+    void replaceKeyPair();
     /// Creates the cluster's keystore in a worker thread. With
     /// CertificateRenewal::Renew, the certificate of an existing keystore is renewed. On success,
     /// the keystore's path is stored in the plan.

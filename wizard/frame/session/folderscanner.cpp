@@ -22,6 +22,8 @@ FolderScanner::FolderScanner(PlanSession &session) : m_session(session)
             m_session.inspectedFiles().setFoldersAndJars(m_scanWatcher.result());
     });
     connect(&session, &PlanSession::planReplaced, this, [this] { m_lastScannedPaths.reset(); });
+    connect(&session, &PlanSession::fileStateChanged, this,
+            &FolderScanner::scheduleFolderScanIfNeeded);
     connect(&session, &PlanSession::planChanged, this, &FolderScanner::scheduleFolderScanIfNeeded);
     scheduleFolderScanIfNeeded();
 }
@@ -33,7 +35,8 @@ JarSearchPaths FolderScanner::pathsToScan() const
 
 void FolderScanner::scheduleFolderScanIfNeeded()
 {
-    if (pathsToScan() != m_lastScannedPaths || m_session.plan().product != m_lastScannedProductId)
+    if (pathsToScan() != m_lastScannedPaths || m_session.plan().product != m_lastScannedProductId ||
+        m_session.filePath() != m_lastScannedPlanFile)
         m_scanDelayTimer.start();
 }
 
@@ -48,6 +51,7 @@ void FolderScanner::startFolderAndJarScan()
     }
     m_lastScannedPaths = pathsToScan();
     m_lastScannedProductId = m_session.plan().product;
+    m_lastScannedPlanFile = m_session.filePath();
     m_scanWatcher.setFuture({}); // Discard the result of an earlier scan that is still running.
     m_scanWatcher.setFuture(runInBackground(inspectFoldersAndJars, *m_lastScannedPaths,
                                             deploymentInputFromSession(m_session)));

@@ -13,8 +13,9 @@ namespace das {
 
 class PlanSession;
 
-/// Inspects the nodes' installation folders on this computer and searches for jars, such as JDBC
-/// drivers. The session uses the results to validate the plan.
+/// Inspects the nodes' installation folders on this computer, searches for jars, such as JDBC
+/// drivers, and reads the plans of other clusters. The session uses the results to validate the
+/// plan.
 ///
 /// The scan is repeated when the plan's paths or product change, or when the Downloads folder
 /// changes. It runs in a worker thread, because a folder may be on a slow disk.
@@ -37,6 +38,7 @@ private:
     std::optional<JarSearchPaths> m_lastScannedPaths;
     /// The plan's product ID at the time of the last scan. A different ID triggers a new scan.
     QString m_lastScannedProductId;
+    QString m_lastScannedPlanFile; ///< The other plans are those beside this file.
     /// Delivers the result of the background scan of the installation folders and jars.
     QFutureWatcher<PackInspectionResults> m_scanWatcher;
     /// Watches the Downloads folder for new jars. The watcher is not created until the first scan,

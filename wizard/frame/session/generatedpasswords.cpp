@@ -102,7 +102,7 @@ void GeneratedPasswords::replace(const QString &name, const QString &password)
 {
     adoptSecretsFile();
     m_enteredNames.remove(name);
-    m_session.passwords().set(name, password);
+    m_session.passwords().replace(name, password);
     emit changed();
     save();
 }

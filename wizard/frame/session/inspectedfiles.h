@@ -16,6 +16,8 @@ public:
     void setProductPack(const std::optional<PackInspectionResult> &inspection);
     /// Stores a result of inspectFoldersAndJars().
     void setFoldersAndJars(PackInspectionResults results);
+    /// Forgets the other plans, among which is the one that is about to be opened.
+    void forgetOtherPlans() { m_results.otherPlans.clear(); }
     void setKeystore(const std::optional<KeystoreInspectionResult> &inspection);
 
 signals:

@@ -1,6 +1,7 @@
 #include "frame/session/planissues.h"
 
 #include "base/plan/planvalues.h"
+#include "frame/session/deploymentstate.h"
 #include "frame/session/fixinwindow.h"
 #include "frame/session/plansession.h"
 #include "setup/rules/validate.h"
@@ -52,8 +53,9 @@ bool isResolvedByDeployment(const Issue &issue)
 const QList<Issue> &PlanIssues::ofRules() const
 {
     if (!m_isCacheValid && !m_session.isValidationDeferred()) {
-        m_issues =
-            validate(m_session.planWithDownloadedJars(), m_session.profile(), m_session.packs());
+        ClusterPlan plan = m_session.planWithDownloadedJars();
+        plan.cluster.exists |= m_session.deploymentState().wasUsed();
+        m_issues = validate(plan, m_session.profile(), m_session.packs());
         m_issues.removeIf(isResolvedByDeployment);
         m_issues.removeIf(
             [](const Issue &issue) { return issue.has(IssueFlag::FollowsFromChoice); });

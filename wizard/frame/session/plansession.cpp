@@ -21,6 +21,7 @@
 #include "setup/keys/keypair.h"
 #include "setup/rules/derivedvalues.h"
 #include "setup/rules/initialplan.h"
+#include "setup/rules/plancopy.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -61,6 +62,28 @@ void removeNewUrlPasswords(ClusterPlan &plan, const ClusterPlan &previous)
             valueAt(previous, value.key).value_or(PlanValue()).value != value.value)
             setValueAt(plan, value.key, isList ? QVariant(safeTexts) : safeTexts.first());
     }
+}
+
+struct PlanFile {
+    QByteArray bytes;
+    ClusterPlan plan;
+};
+
+Result<PlanFile> readPlanFile(const QString &path)
+{
+    const Result<QByteArray> bytes = readFile(path);
+    Result<ClusterPlan> plan =
+        bytes.and_then([&path](const QByteArray &json) { return planFromJson(json, path); });
+    if (!plan)
+        return std::unexpected(plan.error());
+    // Make the paths of the keystore and the nodes absolute, because the plan file may store them
+    // relative to its own folder. The other paths stay as the user wrote them.
+    if (hasKeystoreFile(*plan))
+        plan->security.keystore = resolvePlanPath(plan->security.keystore, path);
+    for (NodePlan &node : plan->nodes)
+        node.localFolder = resolvePlanPath(node.localFolder, path);
+    nameDownloadedJars(*plan, path);
+    return PlanFile{.bytes = *bytes, .plan = *plan};
 }
 
 } // namespace
@@ -138,6 +161,8 @@ void PlanSession::update(const QString &undoText, const PlanEdit &change, const 
         return;
     if (m_shouldRecomputeDefaults)
         updateDerivedValues(m_plan, changed, isNew());
+    if (m_original && !m_visitedSteps.contains(u"review"_s))
+        followChangeOfProduct(changed, m_plan.product);
     const QStringList previouslyEmptyJarKeys = emptyJarSettingKeys(m_plan);
     for (const QString &key : emptyJarSettingKeys(changed)) {
         if (!previouslyEmptyJarKeys.contains(key))
@@ -219,11 +244,12 @@ QString PlanSession::name() const
 void PlanSession::rename(const QString &clusterName)
 {
     const auto change = [&, derivesDomain = shouldDomainFollowClusterName()](ClusterPlan &plan) {
-        if (derivesDomain && isNew())
-            return nameNewCluster(plan, clusterName);
-        plan.name = clusterName;
-        if (derivesDomain)
-            plan.cluster.domain = clusteringDomainForName(clusterName);
+        if (!derivesDomain)
+            plan.name = clusterName;
+        else if (m_original)
+            nameCopy(plan, *m_original, clusterName);
+        else
+            nameNewCluster(plan, clusterName);
     };
     update(tr("change of the cluster name"), change, u"name"_s);
 }
@@ -248,11 +274,13 @@ void PlanSession::start(const ClusterPlan &plan, bool hasUnsavedChanges, const Q
     if (hasUnsavedChanges)
         m_undoStack.resetClean();
     m_filePath = filePath;
+    m_original.reset();
     m_currentPlanId = QUuid::createUuid().toString(QUuid::WithoutBraces);
     m_savedFileContent =
         filePath.isEmpty() ? QByteArray() : readRegularFile(filePath).value_or(QByteArray());
     m_jarSettingsClearedByUser.clear();
     m_filledInDriverPaths.clear();
+    m_files.forgetOtherPlans();
     m_issues.clear();
     m_isNew = filePath.isEmpty() && !hasUnsavedChanges;
     m_shouldRecomputeDefaults = m_isNew || wasCreatedInWizard(filePath, m_savedFileContent);
@@ -267,21 +295,39 @@ void PlanSession::start(const ClusterPlan &plan, bool hasUnsavedChanges, const Q
 
 Result<> PlanSession::open(const QString &path)
 {
-    const Result<QByteArray> bytes = readFile(path);
-    if (!bytes)
-        return std::unexpected(bytes.error());
-    Result<ClusterPlan> plan = planFromJson(*bytes, path);
-    if (!plan)
-        return std::unexpected(plan.error());
-    // Make the paths of the keystore and the nodes absolute, because the plan file may store them
-    // relative to its own folder. The other paths stay as the user wrote them.
-    if (hasKeystoreFile(*plan))
-        plan->security.keystore = resolvePlanPath(plan->security.keystore, path);
-    for (NodePlan &node : plan->nodes)
-        node.localFolder = resolvePlanPath(node.localFolder, path);
-    start(*plan, false, QFileInfo(path).absoluteFilePath());
-    m_savedFileContent = *bytes;
-    return {};
+    return readPlanFile(path).transform([this, &path](const PlanFile &file) {
+        start(file.plan, false, QFileInfo(path).absoluteFilePath());
+        m_savedFileContent = file.bytes;
+    });
+}
+
+Result<> PlanSession::startCopyOf(const QString &path)
+{
+    return readPlanFile(path).transform([this, &path](const PlanFile &file) {
+        start(copyForNewCluster(file.plan, path));
+        m_original = file.plan;
+        if (m_original->name.isEmpty())
+            m_original->name = QFileInfo(path).completeBaseName();
+        emit planChanged();
+    });
+}
+
+Result<> PlanSession::reload()
+{
+    return readPlanFile(m_filePath).transform([this](const PlanFile &file) {
+        finishTypingInCell(true);
+        m_savedFileContent = file.bytes;
+        m_isNew = false;
+        m_shouldRecomputeDefaults = false;
+        m_original.reset();
+        {
+            // The plan must not look saved before it is the one of the file.
+            const QSignalBlocker blocker(this);
+            m_undoStack.clear();
+        }
+        setPlan(file.plan);
+        emit fileStateChanged();
+    });
 }
 
 Result<> PlanSession::save(const QString &path)
@@ -297,6 +343,7 @@ Result<> PlanSession::save(const QString &path)
     recordPasswords(savedPlan, m_passwords.all().keys());
     savedPlan.cluster.exists |= deploymentState().wasUsed();
     relativizeKeystorePath(savedPlan, QFileInfo(absolutePath).dir());
+    nameDownloadedJars(savedPlan, absolutePath);
     const QByteArray bytes = planToJson(savedPlan);
     if (Result<> written = writeFile(absolutePath, bytes, kPublicFileMode); !written)
         return written;

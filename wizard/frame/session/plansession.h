@@ -133,6 +133,13 @@ public:
                const QString &filePath = {});
     /// Loads a plan file. Fails, and keeps the current plan, if the file cannot be read or parsed.
     Result<> open(const QString &path);
+    /// Starts a new cluster like that of the plan file `path`. Fails as open() does.
+    Result<> startCopyOf(const QString &path);
+    /// Returns the plan from which startCopyOf() has made the open one, or nullptr.
+    const ClusterPlan *original() const { return m_original ? &*m_original : nullptr; }
+    /// Reads the plan's file again, and clears the undo stack. The passwords and the test results
+    /// stay. Fails as open() does.
+    Result<> reload();
     /// Saves the plan to `path`. Relative paths become absolute if the plan's folder changes. Fails
     /// if the file cannot be written.
     Result<> save(const QString &path);
@@ -157,6 +164,7 @@ private:
     void followInspectedFiles(const PackInspectionResults &previous);
 
     ClusterPlan m_plan;
+    std::optional<ClusterPlan> m_original;
     QUndoStack m_undoStack;
     QString m_filePath;
     QString m_currentPlanId;

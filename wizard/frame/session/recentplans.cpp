@@ -116,6 +116,12 @@ void addRecentPlan(const QString &path)
     QSettings().setValue(kRecentPlansKey, paths.mid(0, kMaxRecentPlans));
 }
 
+void moveRecentPlan(const QString &oldPath, const QString &newPath)
+{
+    for (const QString &key : {kClusterStatesKey, kLastOutputsKey})
+        setValueForPlanFile(key, newPath, valueForPlanFile(key, oldPath));
+}
+
 void rememberClusterState(const QString &path, const ClusterPlan &plan, State mark,
                           const QDateTime &observedAt)
 {

@@ -14,6 +14,8 @@ class PlanSession;
 /// Returns the paths of the recently opened or saved plan files that still exist, newest first.
 QStringList recentPlanPaths();
 void addRecentPlan(const QString &path);
+/// Remembers for the plan file `newPath` the last output and the cluster state of `oldPath`.
+void moveRecentPlan(const QString &oldPath, const QString &newPath);
 
 /// The display texts for one row in the list of recent plans.
 struct RecentPlan {

@@ -3,6 +3,7 @@
 #include "base/plan/planpaths.h"
 #include "frame/session/deploymentstate.h"
 #include "frame/session/plansession.h"
+#include "frame/session/recentplans.h"
 
 namespace das {
 
@@ -17,6 +18,7 @@ DeploymentInput deploymentInputFromSession(const PlanSession &session)
     deploymentInput.plan.cluster.exists |= state.wasUsed();
     deploymentInput.reason = state.nextChange().reason.simplified();
     deploymentInput.previousZip = state.nextChange().previousZip;
+    deploymentInput.knownPlanFiles = recentPlanPaths();
     resolvePlanPaths(deploymentInput.plan, session.filePath());
     return deploymentInput;
 }

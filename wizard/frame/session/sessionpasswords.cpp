@@ -30,6 +30,20 @@ void SessionPasswords::set(const QString &name, const std::optional<QString> &va
     setAll(secrets);
 }
 
+void SessionPasswords::replace(const QString &name, const QString &value)
+{
+    const QString previous = m_newNames.contains(name)
+                                 ? replacedValue(name).value_or(m_secrets.value(name))
+                                 : m_secrets.value(name);
+    set(name, value);
+    m_replacedValues.insert(name, previous);
+}
+
+std::optional<QString> SessionPasswords::replacedValue(const QString &name) const
+{
+    return m_replacedValues.contains(name) ? std::optional(m_replacedValues[name]) : std::nullopt;
+}
+
 void SessionPasswords::followConnections(const ClusterPlan &before, const ClusterPlan &after)
 {
     const QString name = passwordName(before, after.connection());
@@ -49,15 +63,18 @@ void SessionPasswords::setIsNew(const QString &name, bool isNew)
 {
     if (m_newNames.contains(name) == isNew)
         return;
-    if (isNew)
+    if (isNew) {
         m_newNames.append(name);
-    else
+    } else {
         m_newNames.removeOne(name);
+        m_replacedValues.remove(name);
+    }
     emit newNamesChanged();
 }
 
 void SessionPasswords::clearNewNames()
 {
+    m_replacedValues.clear();
     if (!std::exchange(m_newNames, {}).isEmpty())
         emit newNamesChanged();
 }

@@ -20,6 +20,11 @@ public:
     void setAll(const Secrets &secrets);
     /// Sets the password called `name`, or removes it if `value` is std::nullopt.
     void set(const QString &name, const std::optional<QString> &value);
+    /// Does what set() does, and remembers the value that the nodes still have for replacedValue().
+    void replace(const QString &name, const QString &value);
+    /// Returns what replace() has replaced since the password `name` was last not new. That is an
+    /// empty string if there was no password, and std::nullopt if replace() was not called.
+    std::optional<QString> replacedValue(const QString &name) const;
     /// Emits entered(). A field calls this when the user leaves it or presses Enter.
     void finishEntry(const QString &name) { emit entered(name); }
     /// Renames the passwords if an edit of the plan has made another connection the first one,
@@ -36,6 +41,7 @@ public:
 
 signals:
     void changed();
+    /// Emitted with changed(), but only once for all keys that the user types after the first one.
     /// Emitted when the user has finished typing the password `name`, so that it can be tested.
     void entered(const QString &name);
     void newNamesChanged();
@@ -43,6 +49,7 @@ signals:
 private:
     Secrets m_secrets;
     QStringList m_newNames;
+    Secrets m_replacedValues;
 };
 
 } // namespace das

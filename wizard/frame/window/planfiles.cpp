@@ -1,5 +1,6 @@
 #include "frame/window/planfiles.h"
 
+#include "frame/session/planmove.h"
 #include "frame/session/plansession.h"
 #include "frame/session/recentplans.h"
 #include "frame/session/startplan.h"
@@ -8,6 +9,7 @@
 #include <QDropEvent>
 #include <QFileInfo>
 #include <QMimeData>
+#include <QPointer>
 
 namespace das {
 
@@ -47,6 +49,40 @@ PlanFiles::PlanFiles(PlanSession &session, Dialogs &dialogs, QObject *parent)
             saveAutomatically();
         emit saveAttempted();
     });
+    const auto watchFile = [this] { m_fileWatcher.watch(m_session.filePath()); };
+    connect(&session, &PlanSession::fileStateChanged, this, watchFile);
+    connect(&m_fileWatcher, &FileWatcher::changed, this, &PlanFiles::followFile);
+    watchFile();
+}
+
+void PlanFiles::setPlanInUse(bool isInUse)
+{
+    m_isPlanInUse = isInUse;
+    if (!isInUse && std::exchange(m_awaitsReload, false))
+        QMetaObject::invokeMethod(this, &PlanFiles::followFile, Qt::QueuedConnection);
+}
+
+void PlanFiles::followFile()
+{
+    m_awaitsReload = m_isPlanInUse;
+    if (m_isPlanInUse || m_isAskingToReload || !m_session.hasFileChangedOnDisk())
+        return;
+    if (!m_session.isModified())
+        return reload();
+    m_isAskingToReload = true;
+    m_dialogs->confirm(tr("%1 has changed on disk").arg(m_session.name()),
+                       tr("Reloading discards your unsaved changes in this window."), tr("&Reload"),
+                       tr("&Keep my changes"), [this](bool shouldReload) {
+                           m_isAskingToReload = false;
+                           if (shouldReload)
+                               reload();
+                       });
+}
+
+void PlanFiles::reload()
+{
+    if (const Result<> reloaded = m_session.reload(); !reloaded)
+        m_dialogs->showError(tr("Cannot reload the plan"), reloaded.error());
 }
 
 bool PlanFiles::hasUnsavedChanges() const
@@ -80,14 +116,52 @@ void PlanFiles::startUnsavedPlan(const ClusterPlan &plan, const std::function<vo
     });
 }
 
+void PlanFiles::startCopy(const QString &path)
+{
+    const auto copyFile = [this, path] {
+        if (path.isEmpty())
+            addToRecentPlans(); // The new plan is compared with those.
+        if (const Result<> started =
+                m_session.startCopyOf(path.isEmpty() ? m_session.filePath() : path);
+            !started)
+            return m_dialogs->showError(tr("Cannot open the plan"), started.error());
+        emit copyStarted();
+    };
+    saveAutomatically();
+    if (path.isEmpty() && m_session.filePath().isEmpty())
+        saveAsync(copyFile);
+    else
+        offerToSave(copyFile);
+}
+
 void PlanFiles::save()
 {
-    saveAsync([] {}, m_session.filePath().isEmpty());
+    saveAsync([] {});
 }
 
 void PlanFiles::saveAs()
 {
-    saveAsync([] {}, true);
+    if (m_isPlanInUse)
+        return;
+    if (m_session.filePath().isEmpty())
+        return save();
+    m_dialogs->askToMove(m_session.name(), [this](MoveAnswer answer) {
+        if (answer == MoveAnswer::Move)
+            askForPlanFile([this](const QString &path) { moveTo(path); });
+        else if (answer == MoveAnswer::NewCluster)
+            startCopy();
+    });
+}
+
+void PlanFiles::moveTo(const QString &path)
+{
+    movePlan(m_session, path, [self = QPointer(this)](const Result<> &moved) {
+        if (self.isNull())
+            return;
+        self->addToRecentPlans();
+        if (!moved)
+            self->m_dialogs->showError(tr("Cannot move the plan"), moved.error());
+    });
 }
 
 void PlanFiles::saveAutomatically()
@@ -113,13 +187,13 @@ void PlanFiles::offerToSave(const std::function<void()> &onDone)
         return onDone();
     m_dialogs->askToSave(m_session.name(), [this, onDone](SaveAnswer answer) {
         if (answer == SaveAnswer::Save)
-            saveAsync(onDone, m_session.filePath().isEmpty());
+            saveAsync(onDone);
         else if (answer == SaveAnswer::CloseWithoutSaving)
             onDone();
     });
 }
 
-void PlanFiles::saveAsync(const std::function<void()> &onDone, bool shouldAskForPath)
+void PlanFiles::saveAsync(const std::function<void()> &onDone)
 {
     const auto save = [this, onDone](const QString &path) {
         if (const Result<> saved = m_session.save(path); !saved) {
@@ -129,21 +203,26 @@ void PlanFiles::saveAsync(const std::function<void()> &onDone, bool shouldAskFor
         addToRecentPlans();
         onDone();
     };
-    if (!shouldAskForPath && !m_session.hasFileChangedOnDisk())
+    if (m_session.filePath().isEmpty())
+        return askForPlanFile(save);
+    if (!m_session.hasFileChangedOnDisk())
         return save(m_session.filePath());
-    if (!shouldAskForPath)
-        return m_dialogs->confirm(
-            tr("%1 has changed on disk").arg(m_session.name()),
-            tr("Saving overwrites these changes. To keep both versions, use \"Save plan as\"."),
-            tr("&Overwrite"), tr("Cancel"), [this, save](bool shouldOverwrite) {
-                if (shouldOverwrite)
-                    save(m_session.filePath());
-            });
+    m_dialogs->confirm(
+        tr("%1 has changed on disk").arg(m_session.name()),
+        tr("Saving overwrites these changes. To keep both versions, use \"Save plan as\"."),
+        tr("&Overwrite"), tr("Cancel"), [this, save](bool shouldOverwrite) {
+            if (shouldOverwrite)
+                save(m_session.filePath());
+        });
+}
+
+void PlanFiles::askForPlanFile(const Dialogs::PathCallback &onChosen)
+{
     const QString suggestedFileName = m_session.filePath().isEmpty()
                                           ? u"cluster.dasplan"_s
                                           : QFileInfo(m_session.filePath()).fileName();
     m_dialogs->saveFile(tr("Save plan"), planFileDialogFilter(), u"plans"_s, suggestedFileName,
-                        save);
+                        onChosen);
 }
 
 /// Adds the plan file to the recent plans, and makes its product the default for new plans.

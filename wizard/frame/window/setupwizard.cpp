@@ -57,6 +57,7 @@ SetupWizard::SetupWizard(PlanSession &session, const WindowContents &contents)
     connect(m_pendingBar->reviewButton(), &QPushButton::clicked, this,
             [this] { goToStep(u"review"_s); });
     connect(m_planFiles, &PlanFiles::opened, this, &SetupWizard::showOpenedPlan);
+    connect(m_planFiles, &PlanFiles::copyStarted, this, &SetupWizard::showFirstStep);
     addSidePanel();
     arrangeWidgets();
     connectPages();
@@ -192,9 +193,14 @@ void SetupWizard::newPlan()
 {
     m_planFiles->offerToSave([this] {
         m_session.start(das::createDefaultPlan());
-        goToStep(stepIds().first());
-        currentPage()->focusInitialField(); // The previous plan may have been on the same page.
+        showFirstStep();
     });
+}
+
+void SetupWizard::showFirstStep()
+{
+    goToStep(stepIds().first());
+    currentPage()->focusInitialField(); // The previous plan may have been on the same page.
 }
 
 void SetupWizard::keyPressEvent(QKeyEvent *event)

@@ -103,6 +103,7 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    void showFirstStep();
     void connectPages();
     void connectPage(PlanPage &page);
     void addSidePanel();

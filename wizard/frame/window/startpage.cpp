@@ -161,20 +161,31 @@ void StartPage::listClusters()
     QList<RecentPlan> plans;
     for (const QString &path : paths)
         plans.append(describeRecentPlan(path, QDateTime::currentDateTime()));
-    for (const RecentPlan &plan : std::as_const(plans)) {
-        auto *row = new RecentPlanButton(plan, placeIfAmbiguous(plan, plans),
-                                         progressText(plan, m_window.stepIds()));
-        connect(row, &QPushButton::clicked, this, [this, path = plan.path] {
-            // Opening the same plan again would discard its passwords and its undo steps.
-            if (path == m_session.filePath() && !m_session.hasFileChangedOnDisk())
-                returnToOpenPlan();
-            else
-                m_window.files().open(path);
-        });
-        rows->addWidget(row);
-    }
+    for (const RecentPlan &plan : std::as_const(plans))
+        rows->addWidget(createRow(plan, placeIfAmbiguous(plan, plans)));
     m_listSection->addWidget(m_list);
     m_list->show();
+}
+
+QWidget *StartPage::createRow(const RecentPlan &plan, const QString &place)
+{
+    auto *row = new RecentPlanButton(plan, place, progressText(plan, m_window.stepIds()));
+    connect(row, &QPushButton::clicked, this, [this, path = plan.path] {
+        // Opening the same plan again would discard its passwords and its undo steps.
+        if (path == m_session.filePath() && !m_session.hasFileChangedOnDisk())
+            returnToOpenPlan();
+        else
+            m_window.files().open(path);
+    });
+    QPushButton *copy = newLinkButton(tr("New cluster like this one"), u"copyPlanButton"_s);
+    copy->setAccessibleName(tr("New cluster like %1").arg(plan.name));
+    connect(copy, &QPushButton::clicked, this,
+            [this, path = plan.path] { m_window.files().startCopy(path); });
+    auto *both = new QWidget;
+    auto *cells = newLayout<QHBoxLayout>(both, 1);
+    cells->addWidget(row, 1);
+    cells->addWidget(copy);
+    return both;
 }
 
 void StartPage::returnToOpenPlan()

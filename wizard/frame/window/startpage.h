@@ -9,6 +9,7 @@ class QVBoxLayout;
 namespace das {
 
 class PlanSession;
+struct RecentPlan;
 
 /// The first screen, with the ways to begin and the user's clusters.
 class StartPage : public QWidget {
@@ -25,6 +26,7 @@ private:
     QLayout *createTitle();
     QLayout *createCards(const QList<StartCardFactory> &moreCards);
     void listClusters();
+    QWidget *createRow(const RecentPlan &plan, const QString &place);
     void returnToOpenPlan();
     void startSandbox();
 

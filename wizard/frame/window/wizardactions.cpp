@@ -152,6 +152,8 @@ QMenu *createPlanMenu(SetupWizard &wizard, WizardPages &pages, QUndoGroup &undoG
     };
     addMenuAction(SetupWizard::tr("&New cluster"), QKeyCombination(Qt::CTRL, Qt::Key_N),
                   [&wizard] { wizard.newPlan(); });
+    addMenuAction(SetupWizard::tr("New cluster li&ke this one"), {},
+                  [&files] { files.startCopy(); });
     addMenuAction(SetupWizard::tr("&Open cluster..."), QKeyCombination(Qt::CTRL, Qt::Key_O),
                   [&files] { files.open(); });
     QMenu *recentMenu = menu->addMenu(SetupWizard::tr("Open &recent cluster"));

@@ -1,7 +1,9 @@
 #include "setup/changes/passwordchange.h"
 
 #include "base/plan/databases.h"
+#include "base/plan/secretsfile.h"
 #include "frame/connections/connectionstatus.h"
+#include "frame/session/generatedpasswords.h"
 #include "frame/session/plansession.h"
 #include "frame/session/rememberedpasswords.h"
 #include "frame/widgets/controls.h"
@@ -20,6 +22,23 @@ namespace {
 constexpr qreal kPasswordPopoverWidthChars = 64;
 
 } // namespace
+
+void keepOldPasswords(PlanSession &session)
+{
+    SessionPasswords &passwords = session.passwords();
+    for (const QString &name : QStringList(passwords.newNames())) {
+        const std::optional<QString> old = passwords.replacedValue(name);
+        if (!old)
+            continue;
+        if (generatedPasswordNames(session.plan()).contains(name) && !old->isEmpty()) {
+            session.generatedPasswords().replace(name, *old);
+        } else {
+            passwords.set(name, old->isEmpty() ? std::nullopt : old);
+            session.rememberedPasswords().updateKeyringAfterEdit(name);
+        }
+    }
+    passwords.clearNewNames();
+}
 
 PasswordChange::PasswordChange(PlanSession &session, QWidget *coveredWidget)
     : Popover(coveredWidget),
@@ -75,7 +94,7 @@ void PasswordChange::accept()
     if (!m_useButton->isEnabled())
         return;
     const QString name = m_serviceComboBox->currentData().toString();
-    m_session.passwords().set(name, m_passwordField->text());
+    m_session.passwords().replace(name, m_passwordField->text());
     m_session.passwords().setIsNew(name, true);
     m_session.rememberedPasswords().updateKeyringAfterEdit(name);
     closeAndReturnFocus();

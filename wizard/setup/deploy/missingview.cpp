@@ -90,7 +90,8 @@ QStringList foreignJarPaths(const PlanSession &session)
     const auto &jars = session.packs().jars.jarInfoByPathInPlan;
     QStringList paths = jarPathsInPlan(session.plan());
     paths.removeIf([&jars](const QString &path) {
-        return path.isEmpty() || !jars.contains(path) || jars.value(path).wasManifestRead;
+        return path.isEmpty() || !jars.contains(path) || jars.value(path).wasManifestRead ||
+               downloadNamed(path) != nullptr;
     });
     paths.removeDuplicates();
     return paths;
@@ -386,7 +387,8 @@ CheckRow MissingView::foreignJarsRow()
         return row;
     row.state = State::NotChecked;
     row.detail = tr("This computer cannot read %1.").arg(names.join(u", "_s));
-    row.actions = {{tr("Get them again"), u"replaceJarsButton"_s, [this] { removeForeignJars(); }}};
+    row.actions = {
+        {tr("Get them again"), u"replaceJarsButton"_s, [this] { replaceForeignJars(); }}};
     return row;
 }
 
@@ -440,8 +442,8 @@ void MissingView::showResultOfSentFiles(const Result<> &result)
     emit changed();
 }
 
-/// Removes the unreadable jars from the plan, which makes them ordinary missing jars.
-void MissingView::removeForeignJars()
+/// Removes the unreadable jars from the plan, and downloads those that the nodes then lack.
+void MissingView::replaceForeignJars()
 {
     m_session.update(tr("removal of jars"),
                      [paths = foreignJarPaths(m_session)](ClusterPlan &plan) {
@@ -452,6 +454,7 @@ void MissingView::removeForeignJars()
                          plan.deploymentSync.clientJars.removeIf(
                              [&paths](const QString &path) { return paths.contains(path); });
                      });
+    m_jars->download(missingJars(m_session.planWithDownloadedJars(), m_session.packs()));
 }
 
 } // namespace das

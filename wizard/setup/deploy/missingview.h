@@ -65,7 +65,7 @@ private:
     void usePack(const QString &path);
     void usePreviousZip(const QString &path);
     void showResultOfSentFiles(const Result<> &result);
-    void removeForeignJars();
+    void replaceForeignJars();
 
     PlanSession &m_session;
     PlanPage &m_page;

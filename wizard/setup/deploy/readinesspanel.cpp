@@ -281,8 +281,7 @@ CheckRow ReadinessPanel::rowForPasswordChange()
                 tr("The nodes get the new %1 password")
                     .arg(serviceTitlesForPasswords(m_session.plan(), names)),
                 {},
-                {{tr("Keep old &password"), buttonName,
-                  [this] { m_session.passwords().clearNewNames(); }}}};
+                {{tr("Keep old &password"), buttonName, [this] { keepOldPasswords(m_session); }}}};
     const auto openPopover = [this] {
         if (m_passwordChangePopover == nullptr)
             m_passwordChangePopover = new PasswordChange(m_session, &m_page);

@@ -115,7 +115,8 @@ CheckRow MissingJars::row(const PackInspectionResults &packs)
                  lacksDriver ? tr("Without the database driver, the servers do not start.")
                              : tr("Without them, the nodes do not share their applications.")};
     if (hasMaven)
-        row.actions.append({tr("Download"), u"downloadJarsButton"_s, [this] { download(); }});
+        row.actions.append(
+            {tr("Download"), u"downloadJarsButton"_s, [this] { download(m_missingJars); }});
     row.actions.append({tr("Choose files..."), u"chooseJarsButton"_s, [this] { chooseFiles(); }});
     QStringList obstacles{withFullStop(m_obstacle)};
     if (!hasMaven)
@@ -128,20 +129,21 @@ CheckRow MissingJars::row(const PackInspectionResults &packs)
     return row;
 }
 
-void MissingJars::download()
+void MissingJars::download(const QList<JarDownloadInfo> &jars)
 {
-    m_jarsBeingDownloaded = m_missingJars;
+    if (jars.isEmpty() || isDownloading())
+        return;
+    m_jarsBeingDownloaded = jars;
     m_obstacle.clear();
-    m_downloadWatcher.setFuture(
-        runInBackground([jars = m_jarsBeingDownloaded](QPromise<Result<QString>> &promise) {
-            promise.setProgressRange(0, int(jars.size()));
-            const auto reportProgress = [&promise](int count) {
-                promise.setProgressValue(count);
-                return !promise.isCanceled();
-            };
-            for (const Result<QString> &path : downloadJars(jars, reportProgress))
-                promise.addResult(path);
-        }));
+    m_downloadWatcher.setFuture(runInBackground([jars](QPromise<Result<QString>> &promise) {
+        promise.setProgressRange(0, int(jars.size()));
+        const auto reportProgress = [&promise](int count) {
+            promise.setProgressValue(count);
+            return !promise.isCanceled();
+        };
+        for (const Result<QString> &path : downloadJars(jars, reportProgress))
+            promise.addResult(path);
+    }));
     emit changed();
 }
 
@@ -196,17 +198,11 @@ void MissingJars::openDownloadPages()
         QDesktopServices::openUrl(QUrl(page));
 }
 
-/// Adds the jars at `paths` to the plan, except those of which it has a file of the same name.
 void MissingJars::addJarsToPlan(const QStringList &paths)
 {
     m_session.update(tr("addition of jars"), [&paths](ClusterPlan &plan) {
-        for (const QString &path : paths) {
-            const auto hasSameName = [&path](const QString &other) {
-                return QFileInfo(other).fileName() == QFileInfo(path).fileName();
-            };
-            if (std::ranges::none_of(plan.deploymentSync.clientJars, hasSameName))
-                addJarToPlan(plan, path);
-        }
+        for (const QString &path : paths)
+            addJarToPlan(plan, path);
     });
 }
 

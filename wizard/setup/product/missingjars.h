@@ -31,6 +31,8 @@ public:
     CheckRow row(const PackInspectionResults &packs);
     /// Makes `panel` list the missing jars, unless the nodes are deployed and so have theirs.
     void reportIn(ConnectionPanel &panel);
+    /// Starts downloading `jars`, and adds them to the plan afterwards.
+    void download(const QList<JarDownloadInfo> &jars);
     bool isDownloading() const { return !m_jarsBeingDownloaded.isEmpty(); }
 
 signals:
@@ -39,7 +41,6 @@ signals:
 private:
     QList<JarDownloadInfo> jarsMissingFrom(const PackInspectionResults &packs) const;
     std::optional<CheckRow> rowForServicePage();
-    void download();
     void onDownloadsFinished();
     void chooseFiles();
     void openDownloadPages();

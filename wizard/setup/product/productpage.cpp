@@ -12,6 +12,7 @@
 #include "setup/product/packchoice.h"
 #include "setup/product/patternpicture.h"
 #include "setup/product/productchoice.h"
+#include "setup/rules/plancopy.h"
 
 #include <QDragEnterEvent>
 #include <QFileInfo>
@@ -38,11 +39,24 @@ QString draggedProductPackPath(const QMimeData &data)
     return QFileInfo::exists(path) && !path.endsWith(".dasplan"_L1) ? path : QString();
 }
 
+QString productPageSubtitle(const PlanSession &session)
+{
+    const ClusterPlan *original = session.original();
+    if (original == nullptr)
+        return ProductPage::tr(
+            "Name the cluster, and choose its product and its deployment pattern.");
+    return (ProductPage::tr(
+                "Name the new cluster, and then enter the addresses of its nodes. It has "
+                "the roles, services and tuning of %1, and its own databases and secrets.")
+                .arg(original->name) +
+            u' ' + describeSharedEventStore(session.plan(), *original))
+        .trimmed();
+}
+
 } // namespace
 
 ProductPage::ProductPage(PlanSession &session)
-    : PlanPage(session, u"product"_s,
-               tr("Name the cluster, and choose its product and its deployment pattern."))
+    : PlanPage(session, u"product"_s, productPageSubtitle(session))
 {
     const Grid grid(this);
     // Reserve space for the name and product fields, which addDeferredWidgets() creates later.
@@ -131,6 +145,7 @@ QString ProductPage::helpText() const
 
 void ProductPage::load(const ClusterPlan &plan)
 {
+    setHeader(heading(), productPageSubtitle(session()));
     if (m_pack != nullptr) {
         if (m_clusterNameEdit->text().trimmed() != plan.name)
             m_clusterNameEdit->setText(plan.name);

@@ -59,6 +59,20 @@ void KeyPairRows::addAdvancedRows(const PlanPage &page)
     connect(m_useClusterKeyPairCheckBox, &QCheckBox::clicked, this,
             &KeyPairRows::setKeyPairEnabled);
     addKeystoreRow(page);
+    m_replaceButton = m_certificateRow->addButton(tr("New key pair..."), u"newKeyPairButton"_s);
+    setHelp(*m_replaceButton,
+            tr("Creates another key pair in new files. The present keystore is not changed."));
+    connect(m_replaceButton, &QPushButton::clicked, this, [this, &page] {
+        page.dialogs().confirm(
+            tr("Create a new key pair?"),
+            tr("If the cluster runs, its publishers must import the new certificate before you "
+               "deploy it, and the passwords that its servers have encrypted must be entered "
+               "again."),
+            tr("&Create key pair"), tr("Cancel"), [this](bool isConfirmed) {
+                if (isConfirmed)
+                    m_clusterKeys.replaceKeyPair();
+            });
+    });
 }
 
 void KeyPairRows::addKeystoreRow(const PlanPage &page)
@@ -120,6 +134,7 @@ void KeyPairRows::refresh()
     const bool isKeyUsable = hasKeystoreFile(m_session.plan()) && inspection.certificate &&
                              inspection.keyHasKeystorePassword.value_or(false);
     m_renewButton->setVisible(isKeyUsable);
+    m_replaceButton->setVisible(hasKeystoreFile(m_session.plan()));
     m_exportButton->setVisible(isKeyUsable);
     m_exportButton->setText(inspection.isPkcs12 ? tr("Convert to JKS") : tr("Export certificate"));
     m_certificateRow->setExplanation(certificateExplanation());

@@ -47,6 +47,7 @@ private:
     SecondaryLabel *m_stateLabel;
     QPushButton *m_renewButton = nullptr;
     QPushButton *m_exportButton = nullptr;
+    QPushButton *m_replaceButton = nullptr;
     /// True once the user has renewed or exported the certificate, and so needs to pass it on.
     bool m_showsImportCommand = false;
     /// The keystore path that the plan had before the user unchecked "Give the cluster its own key
