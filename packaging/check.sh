@@ -34,7 +34,7 @@ java8() (
 
 # Runs the real-server scenarios that the step "cluster" does not cover.
 more_clusters() {
-    for scenario in seven pair full-stop zips seven-one-folder keys encrypted rebuilt imported-pair first-hour sandbox administrator states-pair states-seven found-hadoop hbase-pair changes host-failures; do
+    for scenario in seven pair full-stop zips seven-one-folder keys encrypted rebuilt imported-pair first-hour sandbox administrator states-pair states-seven found-hadoop hbase-pair changes host-failures second-cluster; do
         sh packaging/testcluster.sh "$scenario"
     done
 }

@@ -37,7 +37,7 @@ class EventCluster(Cluster):
         certificate = self.publisher_folder / 'certificate.pem'
         if certificate.exists():
             return
-        shutil.copy(self.folder / 'cluster-certificate.pem', certificate)
+        shutil.copy(self.folder / f'{self.plan_file.stem}-certificate.pem', certificate)
         truststore = self.publisher_folder / 'client-truststore.jks'
         truststore.unlink()
         run(self.store.java / 'bin/keytool', '-importcert', '-noprompt', '-file', certificate, '-keystore', truststore, '-storepass', 'wso2carbon')

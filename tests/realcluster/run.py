@@ -26,6 +26,7 @@ from pictures import Pictures
 from readme import ReadmePair
 from rebuilt import RebuiltPair
 from sandbox import Sandbox
+from secondcluster import SecondCluster
 from seven import SevenNodes, SevenNodesInOneFolder
 from statespair import PairStates
 from statesseven import SevenStates
@@ -35,7 +36,8 @@ SCENARIOS = {'seven': SevenNodes, 'seven-one-folder': SevenNodesInOneFolder, 'ke
              'administrator': AdministratorPassword, 'availability': Availability, 'states-pair': PairStates, 'states-seven': SevenStates,
              'readme': ReadmePair, 'pair': DeployedPair, 'imported-pair': ImportedPair, 'first-hour': FirstHour, 'sandbox': Sandbox,
              'zips': PairFromZips, 'encrypted': EncryptedPair, 'full-stop': FullStop, 'pictures': Pictures,
-             'found-hadoop': FoundHadoop, 'hbase-pair': HBasePair, 'changes': ChangesFromZips, 'host-failures': HostFailures}
+             'found-hadoop': FoundHadoop, 'hbase-pair': HBasePair, 'changes': ChangesFromZips, 'host-failures': HostFailures,
+             'second-cluster': SecondCluster}
 # The logs of MySQL and the publisher, of Hadoop, of the servers, and of Spark's executors.
 LOG_PATTERNS = ('*.log', 'node*/opt/*.log', 'node*/opt/**/logs/wso2carbon.log', 'node*/opt/**/work/app-*/*/std*',
                 'sandbox/servers/*.log', 'sandbox/node*/repository/logs/wso2carbon.log')
