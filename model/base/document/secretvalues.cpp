@@ -166,7 +166,7 @@ QString maskSecrets(const QString &text)
 
 QString withPasswordsMasked(const QString &text)
 {
-    thread_local RecentResults<QString, QString> maskedTexts(kSecretCacheCapacity);
+    static RecentResults<QString, QString> maskedTexts(kSecretCacheCapacity);
     return mayHoldSecret(text) ? maskedTexts.resultFor(text, maskSecrets) : text;
 }
 
@@ -195,7 +195,7 @@ QString withPasswordsMasked(QStringView text, qsizetype begin, qsizetype end)
 
 QStringList secretNamesIn(const QByteArray &fileContents)
 {
-    thread_local RecentResults<QByteArray, QStringList> names(kSecretCacheCapacity);
+    static RecentResults<QByteArray, QStringList> names(kSecretCacheCapacity);
     return names.resultFor(fileContents, searchSecretNames);
 }
 

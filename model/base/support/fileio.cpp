@@ -10,6 +10,7 @@
 
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
@@ -108,8 +109,8 @@ Result<QByteArray> readFile(const QString &path)
     QFile file(path);
     if (!file.open(QIODevice::ReadOnly))
         return fail(Text::tr("cannot be read: %1").arg(file.errorString()), path);
-    // Read in chunks and ignore the reported size: a device has no size and may never end.
-    QByteArray bytes;
+    // Read on after the reported size: a device has no size, and may never end.
+    QByteArray bytes = file.read(std::min(file.size(), kMaxFileSizeBytes));
     for (QByteArray chunk = file.read(kReadChunkBytes); !chunk.isEmpty();
          chunk = file.read(kReadChunkBytes)) {
         bytes += chunk;

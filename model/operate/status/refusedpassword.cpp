@@ -5,7 +5,6 @@
 
 #include <QDir>
 #include <QFileInfo>
-#include <QPasswordDigestor>
 #include <QStandardPaths>
 
 namespace das {
@@ -22,11 +21,10 @@ QString refusalRecordPath(const ClusterPlan &plan)
 QByteArray refusalRecord(const DeploymentInput &input)
 {
     constexpr int kIterationCount = 10'000;
-    constexpr quint64 kByteCount = 4;
-    return QPasswordDigestor::deriveKeyPbkdf2(
-               QCryptographicHash::Sha256, input.secrets.value(kAdminPasswordName).toUtf8(),
-               refusalRecordPath(input.plan).toUtf8(), kIterationCount, kByteCount)
-        .toHex();
+    constexpr int kByteCount = 4;
+    return slowHexDigest(input.secrets.value(kAdminPasswordName).toUtf8(),
+                         refusalRecordPath(input.plan).toUtf8(), kIterationCount, kByteCount)
+        .toLatin1();
 }
 
 } // namespace

@@ -17,7 +17,6 @@
 #include "setup/change/settingrisks.h"
 
 #include <QMutex>
-#include <QPasswordDigestor>
 
 #include <algorithm>
 
@@ -419,7 +418,6 @@ QList<RecordedSetting> settingsOfStart(const ProductProfile &profile, const Clus
 
 QString slowHash(const QString &fastHash, const QString &domain)
 {
-    // A run hashes up to four passwords, each in about 40 ms.
     constexpr int kIterationCount = 20'000;
     constexpr int kByteCount = 16;
     static QMutex mutex;
@@ -427,10 +425,7 @@ QString slowHash(const QString &fastHash, const QString &domain)
     const QMutexLocker locker(&mutex);
     QString &hash = cache[fastHash + domain];
     if (hash.isEmpty())
-        hash = QString::fromLatin1(
-            QPasswordDigestor::deriveKeyPbkdf2(QCryptographicHash::Sha256, fastHash.toLatin1(),
-                                               domain.toUtf8(), kIterationCount, kByteCount)
-                .toHex());
+        hash = slowHexDigest(fastHash.toLatin1(), domain.toUtf8(), kIterationCount, kByteCount);
     return hash;
 }
 

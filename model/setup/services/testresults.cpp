@@ -9,7 +9,6 @@
 #include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
-#include <QPasswordDigestor>
 #include <QStandardPaths>
 #include <QUuid>
 
@@ -51,10 +50,8 @@ QString testedPasswordsHash(const ProbeScope &scope, const QString &salt)
     constexpr int kByteCount = 16;
     if (scope.secrets.isEmpty())
         return {};
-    return QString::fromLatin1(QPasswordDigestor::deriveKeyPbkdf2(
-                                   QCryptographicHash::Sha256, serializedPairs(scope.secrets),
-                                   salt.toLatin1(), kIterationCount, kByteCount)
-                                   .toHex());
+    return slowHexDigest(serializedPairs(scope.secrets), salt.toLatin1(), kIterationCount,
+                         kByteCount);
 }
 
 bool isTestResultExpired(const QFileInfo &file)
