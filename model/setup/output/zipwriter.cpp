@@ -36,8 +36,8 @@ std::unexpected<Error> zipFailure(zip_error_t *error, const QString &path = {})
     return fail(Text::tr("cannot be added to the zip: %1").arg(zipErrorText(error)), path);
 }
 
-/// Adds `file` to the archive as a compressed entry. The entry has a fixed date, so that the
-/// same input always gives the same zip.
+/// Adds `file` to the archive. The entry has a fixed date, so that the same input always gives the
+/// same zip.
 ///
 /// libzip reads the data only when the archive is closed, so the data must stay valid until then.
 /// Fails if libzip rejects the entry, for example because its name already exists.
@@ -52,7 +52,9 @@ Result<> addToZip(zip_t *archive, const BundleFile &file)
         return zipFailure(zip_get_error(archive), file.path);
     static_cast<void>(source.release()); // The archive now owns the source.
     const auto index = static_cast<zip_uint64_t>(newEntryIndex);
-    if (zip_set_file_compression(archive, index, ZIP_CM_DEFLATE, kFastCompressionLevel) != 0 ||
+    const zip_int32_t method =
+        file.path.endsWith(".jar"_L1) ? ZIP_CM_STORE : ZIP_CM_DEFLATE; // A jar is a zip.
+    if (zip_set_file_compression(archive, index, method, kFastCompressionLevel) != 0 ||
         zip_file_set_dostime(archive, index, kFixedZipEntryTime, kFixedZipEntryDate, 0) != 0 ||
         zip_file_set_external_attributes(archive, index, 0, ZIP_OPSYS_UNIX,
                                          unixZipAttributes(file)) != 0)

@@ -96,6 +96,13 @@ private slots:
         }
     }
 
+    void only_jars_are_not_compressed()
+    {
+        const QByteArray bytes = QByteArray("x").repeated(1000);
+        QVERIFY(createZipInMemory({{u"lib/a.jar"_s, bytes, 0644}}).value().contains(bytes));
+        QVERIFY(!createZipInMemory({{u"conf/a.xml"_s, bytes, 0644}}).value().contains(bytes));
+    }
+
     void duplicate_name_is_an_error()
     {
         QVERIFY_ERROR(createZipInMemory({{u"a"_s, "1"}, {u"a"_s, "2"}}),
