@@ -184,7 +184,12 @@ struct BundleScriptFixture {
         QMap<QString, PackFile> files;
         for (const BundleFile &file : installsFiles ? bundleFiles() : QList<BundleFile>())
             files.insert(file.path, {file.bytes, file.mode});
-        const QByteArray change = installsFiles ? tarArchiveOf(files) : QByteArray();
+        QByteArray change;
+        if (installsFiles)
+            std::ignore = tarArchiveOf(files).send([&change](QByteArrayView bytes) {
+                change.append(bytes);
+                return true;
+            });
         QByteArray starter = "das_script=$(cat \"$0.sh\")\n";
         if (installsFiles)
             starter += "set -- \"$@\" --files " + QByteArray::number(change.size()) + '\n';

@@ -294,18 +294,20 @@ Result<> checkPackFolderCanBeCopied(const QString &source, const ProductProfile 
     return {};
 }
 
-QByteArray tarArchiveOf(const QMap<QString, PackFile> &files)
+namespace {
+
+/// Passes a tar archive of `files` to `receive`.
+void sendTarArchive(const QMap<QString, PackFile> &files, InputStream::Receiver receive)
 {
-    QByteArray bytes;
-    const auto appendBlock = [](archive * /*tar*/, void *target, const void *block, size_t size) {
-        static_cast<QByteArray *>(target)->append(static_cast<const char *>(block),
-                                                  qsizetype(size));
-        return la_ssize_t(size);
+    const auto sendBlock = [](archive * /*tar*/, void *receiver, const void *block, size_t size) {
+        const QByteArrayView bytes(static_cast<const char *>(block), qsizetype(size));
+        return (*static_cast<InputStream::Receiver *>(receiver))(bytes) ? la_ssize_t(size) : -1;
     };
     const TarWriter tar(archive_write_new(), archive_write_free);
     const TarEntry entry(archive_entry_new(), archive_entry_free);
     archive_write_set_format_gnutar(tar.get());
-    archive_write_open(tar.get(), &bytes, nullptr, appendBlock, nullptr);
+    archive_write_set_bytes_per_block(tar.get(), 0); // Each file is passed on as a whole.
+    archive_write_open(tar.get(), &receive, nullptr, sendBlock, nullptr);
     for (const auto &[name, file] : files.asKeyValueRange()) {
         const QByteArray &content = file.bytes;
         archive_entry_set_pathname(entry.get(), name.toUtf8().constData());
@@ -316,7 +318,21 @@ QByteArray tarArchiveOf(const QMap<QString, PackFile> &files)
         archive_write_data(tar.get(), content.constData(), size_t(content.size()));
     }
     archive_write_close(tar.get());
-    return bytes;
+}
+
+} // namespace
+
+InputStream tarArchiveOf(const QMap<QString, PackFile> &files)
+{
+    qint64 size = 0;
+    sendTarArchive(files, [&size](QByteArrayView bytes) {
+        size += bytes.size();
+        return true;
+    });
+    return {size, [files](const InputStream::Receiver &receive) {
+                sendTarArchive(files, receive);
+                return Result<>();
+            }};
 }
 
 } // namespace das

@@ -26,7 +26,7 @@ Result<> checkPackFolderCanBeCopied(const QString &source, const ProductProfile 
                                     const QStringList &targets);
 
 /// Returns a tar archive of `files`, whose keys are their paths. The same input always gives the
-/// same bytes.
-QByteArray tarArchiveOf(const QMap<QString, PackFile> &files);
+/// same bytes. The stream shares the files' contents, so the nodes' jars are in memory only once.
+InputStream tarArchiveOf(const QMap<QString, PackFile> &files);
 
 } // namespace das

@@ -270,8 +270,8 @@ void finishRun(DeploymentRun &run, const std::optional<QStringList> &records,
                                  .trimmed();
 }
 
-QByteArray bundleArchive(const DeploymentRun &run, const QString &node, RestartNeed restartNeed,
-                         BundleContents contents)
+InputStream bundleArchive(const DeploymentRun &run, const QString &node, RestartNeed restartNeed,
+                          BundleContents contents)
 {
     const BundleStamp stamp{run.outline.deployment,  run.identity.id(), run.identity.author(),
                             run.agreement.clusterId, restartNeed,       run.input.reason};

@@ -63,7 +63,7 @@ enum class BundleContents : quint8 {
 
 /// Returns the bundle with the pending changes of `node`, as a tar archive. It exists only in
 /// memory.
-QByteArray bundleArchive(const DeploymentRun &run, const QString &node, RestartNeed restartNeed,
-                         BundleContents contents = BundleContents::All);
+InputStream bundleArchive(const DeploymentRun &run, const QString &node, RestartNeed restartNeed,
+                          BundleContents contents = BundleContents::All);
 
 } // namespace das

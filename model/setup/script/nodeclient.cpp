@@ -87,9 +87,9 @@ QList<NodeOutput> NodeClient::run(const QList<NodeCommandLine> &commands)
         names.append(command.arguments.first() + (isCheck ? u" --check"_s : QString()));
         ScriptCall &call = calls.emplaceBack(scriptOf(command.node));
         call.arguments = command.arguments + call.arguments;
-        if (!command.bundle.isEmpty()) {
-            call.input.append(InputStream::fromBytes(command.bundle));
-            call.arguments += {u"--files"_s, QString::number(command.bundle.size())};
+        if (command.bundle) {
+            call.input.append(*command.bundle);
+            call.arguments += {u"--files"_s, QString::number(command.bundle->size)};
         }
         if (!command.input.isEmpty())
             call.input.append(InputStream::fromBytes(command.input));

@@ -28,9 +28,9 @@ struct NodeOutput {
 /// arguments.
 struct NodeCommandLine {
     QString node;
-    QStringList arguments;  ///< The name of the command, followed by its options.
-    QByteArray bundle = {}; ///< The bundle that the command installs, as a tar archive, if any.
-    std::optional<InputStream> pack = {}; ///< The product pack to unpack first, as a tar archive.
+    QStringList arguments;                  ///< The name of the command, followed by its options.
+    std::optional<InputStream> bundle = {}; ///< The bundle to install, as a tar archive.
+    std::optional<InputStream> pack = {};   ///< The product pack to unpack first, as a tar archive.
     QByteArray input = {}; ///< The standard input of a command that gets neither files nor a pack.
 };
 
