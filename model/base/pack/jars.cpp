@@ -9,6 +9,7 @@
 #include <QDirIterator>
 #include <QFileInfo>
 #include <QRegularExpression>
+#include <QSet>
 #include <QStandardPaths>
 
 #include <algorithm>
@@ -204,10 +205,18 @@ JarInventory scanForJars(const JarSearchPaths &searchPaths)
     for (auto jar = searchPaths.localPathByPlanPath.cbegin();
          jar != searchPaths.localPathByPlanPath.cend(); ++jar)
         inventory.jarInfoByPathInPlan.insert(jar.key(), identifyJar(*jar));
+    const QList<JarInfo> planned = inventory.jarInfoByPathInPlan.values();
+    QSet<std::pair<QString, qint64>> found; // Each node's folder has a copy of the same jars.
     for (const QString &path : findLocalJars(searchPaths)) {
-        const JarInfo jar = identifyJar(path);
-        if (jar.wasManifestRead)
-            inventory.discoveredJars.append(jar);
+        const QFileInfo file(path);
+        if (found.contains({file.fileName(), file.size()}))
+            continue;
+        const auto known = std::ranges::find(planned, path, &JarInfo::path);
+        const JarInfo jar = known == planned.end() ? identifyJar(path) : *known;
+        if (!jar.wasManifestRead)
+            continue;
+        inventory.discoveredJars.append(jar);
+        found.insert({file.fileName(), file.size()});
     }
     std::ranges::stable_sort(
         inventory.discoveredJars, [](const JarInfo &left, const JarInfo &right) {

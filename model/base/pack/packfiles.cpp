@@ -1,7 +1,7 @@
 #include "base/pack/packfiles.h"
 
 #include "base/document/jsonedit.h"
-#include "base/document/propertiesedit.h"
+#include "base/support/recentresults.h"
 
 #include <algorithm>
 
@@ -9,19 +9,30 @@ namespace das {
 
 namespace {
 
+Result<ConfigDocument> parseDocument(const QByteArray &bytes, const QString &name,
+                                     DocumentKind kind)
+{
+    return decodeDocument(kind, bytes, name).and_then([&](const SourceText &source) {
+        const Result<XmlIndex> index =
+            kind == DocumentKind::Xml ? XmlIndex::build(source) : XmlIndex();
+        return index.transform([&](const XmlIndex &xmlIndex) {
+            return ConfigDocument{name, source, xmlIndex, LineTable(source.text()),
+                                  kind == DocumentKind::Properties ? parseProperties(source)
+                                                                   : QList<Property>()};
+        });
+    });
+}
+
 Result<ConfigDocument> readDocument(const PackSource &pack, const QString &path, DocumentKind kind)
 {
     const QString name = pack.describe(path);
     const Result<std::optional<PackFile>> file = pack.read(path);
     if (!file || !*file)
         return file.transform([&name](const auto & /*none*/) { return ConfigDocument{name}; });
-    return decodeDocument(kind, (*file)->bytes, name).and_then([&](const SourceText &source) {
-        const Result<XmlIndex> index =
-            kind == DocumentKind::Xml ? XmlIndex::build(source) : XmlIndex();
-        return index.transform([&](const XmlIndex &xmlIndex) {
-            return ConfigDocument{name, source, xmlIndex, LineTable(source.text())};
-        });
-    });
+    static RecentResults<ByteArrays, Result<ConfigDocument>> documents(kCapacityForNodeFiles);
+    return documents.resultFor(
+        {{name.toUtf8(), QByteArray::number(int(kind)), (*file)->bytes}},
+        [&](const ByteArrays & /*key*/) { return parseDocument((*file)->bytes, name, kind); });
 }
 
 /// Returns the value of the property `key`. If the key is repeated, the last line wins
@@ -29,7 +40,7 @@ Result<ConfigDocument> readDocument(const PackSource &pack, const QString &path,
 ConfigValue findPropertyValue(const ConfigDocument &document, const QString &key)
 {
     ConfigValue value{.place = {document.file, 0}};
-    for (const Property &property : parseProperties(document.source)) {
+    for (const Property &property : document.properties) {
         if (property.key == key)
             value = {property.value, {document.file, document.lines.lineAt(property.begin)}, true};
     }

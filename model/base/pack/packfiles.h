@@ -1,5 +1,6 @@
 #pragma once
 
+#include "base/document/propertiesedit.h"
 #include "base/document/textlines.h"
 #include "base/document/xmlindex.h"
 #include "base/pack/packsource.h"
@@ -28,6 +29,7 @@ struct ConfigDocument {
     SourceText source = {};
     XmlIndex index = {};
     LineTable lines{{}};
+    QList<Property> properties = {};
 };
 
 /// An element of a parsed XML file. The default `id`, -1, refers to the whole document. The member

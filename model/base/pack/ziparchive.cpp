@@ -6,6 +6,7 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QMap>
+#include <QSet>
 
 #include <algorithm>
 #include <utility>
@@ -54,28 +55,27 @@ Result<> checkCompressedSizes(zip_t *archive, const QString &path)
 /// Fails if a name is used for both a file and a folder, which is unsafe to unpack.
 Result<> checkFileFolderConflicts(const QHash<QString, zip_uint64_t> &entries, const QString &path)
 {
-    // Sort the names so that a file "a" comes directly before a conflicting entry "a/b". For that,
-    // "/" must sort before all other characters, or "a.txt" would come between the two.
-    const auto sortKey = [](QString name) { return name.replace(u'/', QChar(1)); };
-    QStringList sortedNames;
-    for (auto entry = entries.keyBegin(); entry != entries.keyEnd(); ++entry)
-        sortedNames.append(sortKey(*entry));
-    sortedNames.sort();
-    const auto firstConflictingName =
-        std::ranges::adjacent_find(sortedNames, [](const QString &name, const QString &nextName) {
-            return nextName.startsWith(name + QChar(1));
-        });
-    if (firstConflictingName == sortedNames.end())
-        return {};
-    return fail(Text::tr("\"%1\" is both a file and a folder; download the pack again")
-                    .arg(QString(*firstConflictingName).replace(QChar(1), u'/')),
-                path);
+    QSet<QStringView> folders;
+    for (auto entry = entries.keyBegin(); entry != entries.keyEnd(); ++entry) {
+        for (QStringView folder = *entry; folder.contains(u'/');) {
+            folder.truncate(folder.lastIndexOf(u'/'));
+            if (folders.contains(folder))
+                break; // So do the folders above it.
+            folders.insert(folder);
+            if (entries.contains(folder.toString()))
+                return fail(Text::tr("\"%1\" is both a file and a folder; download the pack again")
+                                .arg(folder),
+                            path);
+        }
+    }
+    return {};
 }
 
 Result<QHash<QString, zip_uint64_t>> readEntryIndexesByName(zip_t *archive, const QString &path)
 {
     QHash<QString, zip_uint64_t> entries;
     const zip_int64_t count = zip_get_num_entries(archive, 0);
+    entries.reserve(count);
     for (zip_uint64_t index = 0; std::cmp_less(index, count); ++index) {
         QString name = nameOfEntry(archive, index);
         if (name.isEmpty()) // The entry "./" is the zip's own folder.
@@ -156,7 +156,10 @@ Result<ZipIndex> buildZipIndex(zip_t *archive, const QString &path)
     const std::optional<QString> root = findPackRoot(*entries);
     if (!root)
         return missingPackRootError(path);
+    if (root->isEmpty())
+        return ZipIndex{{}, *entries};
     ZipIndex index{*root, {}};
+    index.entries.reserve(entries->size());
     for (const auto &[name, entryIndex] : entries->asKeyValueRange()) {
         if (name.startsWith(*root))
             index.entries.insert(name.sliced(root->size()), entryIndex);

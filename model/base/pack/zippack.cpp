@@ -35,6 +35,8 @@ private:
     ZipArchive m_archive;
     QString m_zipFilePath;
     ZipIndex m_entryIndex;
+    mutable QHash<QString, QStringList> m_fileNamesByFolder; ///< The folders that were listed.
+    mutable QHash<zip_uint64_t, PackFile> m_smallFiles;      ///< Each node reads the same settings.
 };
 
 Result<std::optional<PackFile>> ZipPack::read(const QString &path) const
@@ -43,6 +45,8 @@ Result<std::optional<PackFile>> ZipPack::read(const QString &path) const
     if (found == m_entryIndex.entries.constEnd())
         return std::optional<PackFile>();
     const zip_uint64_t index = *found;
+    if (m_smallFiles.contains(index))
+        return m_smallFiles.value(index);
     const unsigned mode = unixModeOfEntry(m_archive.get(), index);
     if ((mode & S_IFMT) != 0 && !S_ISREG(mode))
         return fail(Text::tr("is not a regular file; download the product pack again"),
@@ -59,7 +63,11 @@ Result<std::optional<PackFile>> ZipPack::read(const QString &path) const
     if (!bytes)
         return std::unexpected(bytes.error());
     const unsigned permissions = mode & 0777U;
-    return PackFile{std::move(*bytes), permissions == 0 ? 0644 : static_cast<int>(permissions)};
+    const PackFile file{std::move(*bytes), permissions == 0 ? 0644 : static_cast<int>(permissions)};
+    constexpr qsizetype kMaxRememberedSize = 64 << 10;
+    if (file.bytes.size() <= kMaxRememberedSize)
+        m_smallFiles.insert(index, file);
+    return file;
 }
 
 /// Decompresses an entry. Fails if its size differs from the declared size or exceeds
@@ -100,8 +108,10 @@ Result<QByteArray> ZipPack::decompressEntry(const QString &path, const zip_stat_
 
 QStringList ZipPack::fileNames(const QString &folder) const
 {
+    if (m_fileNamesByFolder.contains(folder))
+        return m_fileNamesByFolder.value(folder);
     const QString prefix = folder.isEmpty() ? folder : folder + u'/';
-    QStringList names;
+    QStringList &names = m_fileNamesByFolder[folder];
     for (auto entry = m_entryIndex.entries.keyBegin(); entry != m_entryIndex.entries.keyEnd();
          ++entry) {
         if (entry->startsWith(prefix) && entry->indexOf(u'/', prefix.size()) < 0)

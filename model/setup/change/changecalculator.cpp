@@ -107,7 +107,11 @@ QByteArray ChangeCalculator::bytesInPack(const QString &path)
         };
         const bool isUsable =
             !m_input.source.isEmpty() && std::ranges::none_of(m_known, isFolderOfNode);
-        m_packForDiffs = isUsable ? das::openPack(m_input.source).value_or(nullptr) : nullptr;
+        if (!isUsable)
+            m_packForDiffs = nullptr;
+        else
+            m_packForDiffs =
+                m_pack ? m_pack->source() : das::openPack(m_input.source).value_or(nullptr);
     }
     if (m_packForDiffs.value() != nullptr && !m_bytesInPackByPath.contains(path))
         m_bytesInPackByPath.insert(path, bytesOrEmpty(*m_packForDiffs.value(), path));

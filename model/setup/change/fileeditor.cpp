@@ -2,6 +2,7 @@
 
 #include "base/document/secretvalues.h"
 #include "base/profile/productprofile.h"
+#include "base/support/recentresults.h"
 
 #include <algorithm>
 
@@ -54,6 +55,22 @@ qsizetype offsetAfterEdits(qsizetype offset, const QList<TextEdit> &edits)
     return shiftedOffset;
 }
 
+/// All that the result of editing a file depends on.
+struct EditTask {
+    DocumentKind kind;
+    QByteArray original;
+    QList<EditOp> ops;
+
+    qsizetype size() const { return original.size() + ops.size() * qsizetype(sizeof(EditOp)); }
+    bool operator==(const EditTask &) const = default;
+    friend size_t qHash(const EditTask &task, size_t seed)
+    {
+        for (const EditOp &op : task.ops)
+            seed = qHashMulti(seed, op.value, op.items);
+        return qHashMulti(seed, task.original);
+    }
+};
+
 } // namespace
 
 QList<FileEdits> collectEditsPerFile(const ProductProfile &profile,
@@ -82,16 +99,28 @@ EditOp withoutValue(EditOp op)
 
 FileEditor::FileEditor(DocumentKind kind, const SourceText &originalText)
     : m_documentKind(kind),
+      m_originalBytes(originalText.bytes()),
       m_fileAfterEachEdit{{originalText, {}}}
 {
 }
 
 Result<FileEditResult> FileEditor::apply(const QList<EditOp> &ops)
 {
+    static RecentResults<EditTask, Result<FileEditResult>> results(kCapacityForNodeFiles);
+    return results
+        .resultFor({m_documentKind, m_originalBytes, ops},
+                   [this](const EditTask &task) { return applyEdits(task.ops); })
+        .transform([](FileEditResult result) {
+            for (Change &change : result.changes)
+                change.reason = translateProfileText(change.edit.reason);
+            return result;
+        });
+}
+
+/// Returns what apply() does, but without the reasons of the changes, which depend on the language.
+Result<FileEditResult> FileEditor::applyEdits(const QList<EditOp> &ops)
+{
     const qsizetype cachedEditCount = std::ranges::mismatch(ops, m_appliedEdits).in1 - ops.begin();
-    if (m_cachedResult && cachedEditCount == ops.size() && cachedEditCount == m_appliedEdits.size())
-        return *m_cachedResult;
-    m_cachedResult.reset();
     m_appliedEdits = ops.first(cachedEditCount);
     m_fileAfterEachEdit.erase(m_fileAfterEachEdit.begin() + cachedEditCount + 1,
                               m_fileAfterEachEdit.end());
@@ -116,7 +145,6 @@ Result<FileEditResult> FileEditor::apply(const QList<EditOp> &ops)
         positionedChange.change.line = line;
         result.changes.append(positionedChange.change);
     }
-    m_cachedResult = result;
     return result;
 }
 
@@ -128,14 +156,9 @@ Result<FileEditor::PartlyEditedFile> FileEditor::applyEdit(PartlyEditedFile stat
         return std::unexpected(edits.error());
     if (edits->isEmpty())
         return state;
-    Change change{op.id,
-                  0,
-                  {},
-                  displayedNewValue(op, *edits),
-                  translateProfileText(op.reason),
-                  op.secret,
-                  op.restartNeed,
-                  withoutValue(op)};
+    Change change{
+        op.id,           0, {}, displayedNewValue(op, *edits), {}, op.secret, op.restartNeed,
+        withoutValue(op)};
     if (const Result<QString> oldValue = currentValue(m_documentKind, state.source, op);
         oldValue && !oldValue->isEmpty())
         change.before = op.secret ? kMaskedPassword : withPasswordsMasked(*oldValue);

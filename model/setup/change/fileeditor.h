@@ -7,7 +7,6 @@
 #include "base/profile/templatevariables.h"
 #include "setup/change/changeset.h"
 
-#include <optional>
 #include <vector>
 
 namespace das {
@@ -58,14 +57,15 @@ private:
         QList<ChangeWithFileOffset> changes;
     };
 
+    Result<FileEditResult> applyEdits(const QList<EditOp> &ops);
     Result<PartlyEditedFile> applyEdit(PartlyEditedFile state, const EditOp &op) const;
 
     DocumentKind m_documentKind;
-    /// The edits that the previous call of apply() applied successfully.
+    QByteArray m_originalBytes;
+    /// The edits that the previous call of applyEdits() applied successfully.
     QList<EditOp> m_appliedEdits;
     /// The cached versions of the file. Element i is the file after the first i edits.
     std::vector<PartlyEditedFile> m_fileAfterEachEdit;
-    std::optional<FileEditResult> m_cachedResult;
 };
 
 } // namespace das

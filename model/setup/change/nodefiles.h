@@ -18,6 +18,11 @@ public:
     static Result<NodeFiles> read(std::shared_ptr<const PackSource> files);
 
     const PackSource &current() const { return *m_files; }
+    /// Returns the files that read() has got.
+    std::shared_ptr<const PackSource> source() const
+    {
+        return m_underlyingFiles ? m_underlyingFiles : m_files;
+    }
     /// Returns the files if a node has sent them over SSH, and otherwise nullptr.
     const HomeInMemory *sentFiles() const
     {

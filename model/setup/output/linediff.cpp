@@ -2,6 +2,7 @@
 
 #include "base/document/secretvalues.h"
 #include "base/document/sourcetext.h"
+#include "base/support/recentresults.h"
 
 #include <QSet>
 
@@ -353,7 +354,12 @@ FileDiff unifiedDiff(const QString &nodeId, const FileChange &file,
     const QString newPathInHeader = u"b/"_s + displayPath;
     if (file.isBinary)
         return {u"Binary files %1 and %2 differ\n"_s.arg(oldPathInHeader, newPathInHeader), 0, 0};
-    FileDiff diff = computeDiffHunks(file.before, file.after, file.bytesInPack, passwordVisibility);
+    static RecentResults<ByteArrays, FileDiff> diffs(3 * kCapacityForNodeFiles);
+    FileDiff diff = diffs.resultFor(
+        {{file.before, file.after, file.bytesInPack, QByteArray::number(int(passwordVisibility))}},
+        [&](const ByteArrays & /*key*/) {
+            return computeDiffHunks(file.before, file.after, file.bytesInPack, passwordVisibility);
+        });
     diff.unified.prepend(u"--- %1\n+++ %2\n"_s.arg(oldPathInHeader, newPathInHeader));
     return diff;
 }

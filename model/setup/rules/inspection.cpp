@@ -7,6 +7,8 @@
 #include "setup/change/knownfiles.h"
 #include "setup/rules/rules.h"
 
+#include <QSet>
+
 namespace das {
 
 QList<Issue> PlanInspection::errorsThatBlock(PlanUse use) const
@@ -73,7 +75,11 @@ std::optional<Issue> findUneditableFile(DeploymentInput input, const PackInspect
     input.isPreview = true;
     const QList<Baseline> known = knownBaselines(input);
     ChangeCalculator calculator(input, known);
+    QSet<std::pair<QString, QString>> tried;
     for (const Baseline &baseline : known + bundleBaselines(input)) {
+        if (tried.contains({baseline.node.id, baseline.path}))
+            continue;
+        tried.insert({baseline.node.id, baseline.path});
         const bool isPack = baseline.kind == BaselineKind::Pack;
         const PackInspectionResult contents = isPack ? files.source.value_or(PackInspectionResult())
                                                      : files.homes.value(baseline.path);
