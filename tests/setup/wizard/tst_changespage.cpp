@@ -62,6 +62,28 @@ private slots:
         QCOMPARE(view.toPlainText(), u"Lines 1 to 2\na\nb"_s);
     }
 
+    void typed_password_is_compared_at_its_first_key_and_when_it_is_entered()
+    {
+        SampleWizardFixture wizard;
+        SessionPasswords &passwords = wizard.driver.session().passwords();
+        passwords.set(kDatabasePasswordName, std::nullopt);
+        wizard.openFileChangesView();
+        wizard.driver.showTab(ReviewTab::Missing);
+        auto *field = wizard.driver.find<QLineEdit>(u"writeDatabasePasswordEdit"_s);
+        field->setFocus();
+        QTRY_VERIFY(field->hasFocus());
+        QTest::keyClicks(field, u"s"_s);
+        QVERIFY(wizard.changes().state() != PlannedChanges::State::Ready);
+        QTRY_COMPARE(wizard.changes().state(), PlannedChanges::State::Ready);
+        QTest::keyClicks(field, u"ecret"_s);
+        QCOMPARE(wizard.changes().state(), PlannedChanges::State::Ready);
+        field->clearFocus();
+        QVERIFY(wizard.changes().state() != PlannedChanges::State::Ready);
+        QTRY_COMPARE(wizard.changes().state(), PlannedChanges::State::Ready);
+        QCOMPARE(findPassword(wizard.changes().review().passwords, kDatabasePasswordName).value,
+                 u"secret"_s);
+    }
+
     void copied_file_shows_only_its_edited_lines()
     {
         const auto shownText = [](const QByteArray &after) {
@@ -69,7 +91,7 @@ private slots:
             file.copiedFile = {u"node1"_s, "secret\nold\n"};
             const FileDiff diff = unifiedDiff(u"node2"_s, file, PasswordVisibility::Masked);
             ChangesView view;
-            view.setDiffs({{{u"node2"_s, {{file, diff, diff.unified}}}}});
+            view.setDiffs({{{u"node2"_s, {{file, diff}}}}});
             return view.findChild<DiffView *>()->toPlainText();
         };
         QCOMPARE(shownText("secret\nold\n"), u"This file is copied from node1 without a change."_s);

@@ -1,6 +1,7 @@
 #include "frame/session/connectiontests.h"
 
 #include "frame/session/connectionproblems.h"
+#include "frame/session/deploymentstate.h"
 #include "frame/session/plansession.h"
 #include "frame/session/sessioninput.h"
 #include "setup/services/assessreadiness.h"
@@ -334,7 +335,7 @@ bool ConnectionTests::awaitsPassword(ServiceId service) const
 void ConnectionTests::testEnteredPassword(const QString &passwordName)
 {
     startByItself(kAllServices, [&](ServiceId id) {
-        return probeScope(id, input()).secrets.contains(passwordName) && !awaitsPassword(id) &&
+        return currentScope(id).secrets.contains(passwordName) && !awaitsPassword(id) &&
                (!m_latestRunByService.contains(id) || isOutdated(id));
     });
 }
@@ -397,8 +398,22 @@ void ConnectionTests::discardAllRuns()
 
 ProbeInput ConnectionTests::input() const
 {
-    const DeploymentInput deployment = deploymentInputFromSession(m_session);
-    return {deployment.plan, deployment.profile, deployment.secrets};
+    const InputSources sources{m_session.plan(), m_session.filePath(), m_session.passwords().all(),
+                               m_session.packs(), m_session.deploymentState().wasUsed()};
+    if (!m_derived || m_derived->sources != sources) {
+        const DeploymentInput deployment = deploymentInputFromSession(m_session);
+        m_derived = {sources, {deployment.plan, deployment.profile, deployment.secrets}};
+    }
+    return m_derived->input;
+}
+
+ProbeScope ConnectionTests::currentScope(ServiceId service) const
+{
+    const ProbeInput current = input();
+    QMap<ServiceId, ProbeScope> &scopes = m_derived.value().scopes;
+    if (!scopes.contains(service))
+        scopes.insert(service, probeScope(service, current));
+    return scopes.value(service);
 }
 
 const QMap<ServiceId, QList<ConnectionTest>> &ConnectionTests::cachedTestsByService() const
@@ -425,7 +440,7 @@ QList<ConnectionTest> ConnectionTests::latestTests(ServiceId service) const
 bool ConnectionTests::areResultsStale(ServiceId service) const
 {
     const auto run = m_latestRunByService.find(service);
-    return run != m_latestRunByService.end() && run->second.scope != probeScope(service, input());
+    return run != m_latestRunByService.end() && run->second.scope != currentScope(service);
 }
 
 /// Returns those of `services` that have a server to test, in the order in which they are shown.
@@ -441,7 +456,7 @@ void ConnectionTests::startTestsOfService(ServiceId service, bool signsIn)
     ConnectionTestRun &run = m_latestRunByService[service];
     run.cancel();
     run = {};
-    run.scope = probeScope(service, input());
+    run.scope = currentScope(service);
     if (service == ServiceId::Databases)
         run.drivers = driverChoice();
     run.tests = cachedTestsByService().value(service);
@@ -517,7 +532,7 @@ void ConnectionTests::endTest(ServiceId service, qsizetype index, ConnectionTest
     // The call is queued, because it deletes the watcher whose signal is being handled.
     const auto startNextRun = [this, service, scope = *run.nextScope] {
         startByItself(service, [&](ServiceId id) {
-            return probeScope(id, input()) == scope && !wasPasswordRefused(id);
+            return currentScope(id) == scope && !wasPasswordRefused(id);
         });
     };
     QMetaObject::invokeMethod(this, startNextRun, Qt::QueuedConnection);

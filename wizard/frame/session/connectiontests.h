@@ -140,6 +140,24 @@ private:
         void cancel();
     };
 
+    /// All that the input of the tests is derived from.
+    struct InputSources {
+        ClusterPlan plan;
+        QString planFile;
+        Secrets secrets;
+        PackInspectionResults packs;
+        bool wasUsed = false;
+
+        bool operator==(const InputSources &) const = default;
+    };
+
+    /// Each refresh of the window asks many times whether the results are stale.
+    struct DerivedInput {
+        InputSources sources;
+        ProbeInput input;
+        QMap<ServiceId, ProbeScope> scopes = {};
+    };
+
     void confirmAddressesOfNewPasswords();
     /// Starts the tests of `services` for which `isDue` is true, unless that is disabled.
     void startByItself(ServiceIds services, const std::function<bool(ServiceId service)> &isDue);
@@ -155,6 +173,7 @@ private:
     void invalidateTestCache();
     void discardAllRuns();
     ProbeInput input() const;
+    ProbeScope currentScope(ServiceId service) const;
     const QMap<ServiceId, QList<ConnectionTest>> &cachedTestsByService() const;
     QList<ConnectionTest> latestTests(ServiceId service) const;
     bool areResultsStale(ServiceId service) const;
@@ -170,6 +189,7 @@ private:
     bool m_areTestsAutomatic = true;
     QMap<ServiceId, SignInGuard> m_guardByService;
     Secrets m_knownSecrets; ///< The passwords of the session before their latest change.
+    mutable std::optional<DerivedInput> m_derived;
     /// A cache of the servers to test.
     mutable QMap<ServiceId, QList<ConnectionTest>> m_cachedTestsByService;
     mutable bool m_isTestCacheValid = false;

@@ -17,7 +17,18 @@ void SessionPasswords::setAll(const Secrets &secrets)
             previous.value(name) != m_secrets.value(name))
             setIsNew(name, false);
     }
+    m_isSettled = !m_isEntering || previous.keys() != m_secrets.keys();
+    if (m_isSettled)
+        emit settled();
     emit changed();
+}
+
+void SessionPasswords::finishEntry(const QString &name)
+{
+    m_isEntering = false;
+    if (!std::exchange(m_isSettled, true))
+        emit settled();
+    emit entered(name);
 }
 
 void SessionPasswords::set(const QString &name, const std::optional<QString> &value)

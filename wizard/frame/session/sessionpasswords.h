@@ -25,8 +25,10 @@ public:
     /// Returns what replace() has replaced since the password `name` was last not new. That is an
     /// empty string if there was no password, and std::nullopt if replace() was not called.
     std::optional<QString> replacedValue(const QString &name) const;
+    /// Holds back settled() until finishEntry(). A field calls this when the user types into it.
+    void beginEntry() { m_isEntering = true; }
     /// Emits entered(). A field calls this when the user leaves it or presses Enter.
-    void finishEntry(const QString &name) { emit entered(name); }
+    void finishEntry(const QString &name);
     /// Renames the passwords if an edit of the plan has made another connection the first one,
     /// whose password is always called kDatabasePasswordName.
     void followConnections(const ClusterPlan &before, const ClusterPlan &after);
@@ -42,6 +44,7 @@ public:
 signals:
     void changed();
     /// Emitted with changed(), but only once for all keys that the user types after the first one.
+    void settled();
     /// Emitted when the user has finished typing the password `name`, so that it can be tested.
     void entered(const QString &name);
     void newNamesChanged();
@@ -50,6 +53,8 @@ private:
     Secrets m_secrets;
     QStringList m_newNames;
     Secrets m_replacedValues;
+    bool m_isEntering = false;
+    bool m_isSettled = true;
 };
 
 } // namespace das

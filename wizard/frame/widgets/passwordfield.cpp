@@ -82,6 +82,8 @@ PasswordField::PasswordField(PlanSession &session, const QString &passwordName,
     if (passwordName == kAdminPasswordName)
         addGeneratePasswordAction();
     connect(this, &QLineEdit::textChanged, this, [this](const QString &text) {
+        if (hasFocus() && isModified())
+            m_session.passwords().beginEntry();
         m_session.generatedPasswords().enter(m_passwordName, text);
         emit passwordEdited();
     });

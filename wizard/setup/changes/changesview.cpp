@@ -225,9 +225,9 @@ void ChangesView::showSelectedFileDiff()
         return m_diffView->showNote(
             tr("This file is copied from %1 without a change.").arg(copied->peerId));
     const int change = m_diffView->currentHunkIndex();
-    m_diffView->show(
-        {m_showPasswordsCheckBox->isChecked() ? file.unmaskedDiff : file.maskedDiff.unified,
-         file.maskedDiff.addedLineCount, file.maskedDiff.removedLineCount});
+    m_diffView->show(m_showPasswordsCheckBox->isChecked()
+                         ? unifiedDiff(node.nodeId, file.change, PasswordVisibility::Shown)
+                         : file.maskedDiff);
     if (sender() == m_showPasswordsCheckBox && change > 0)
         m_diffView->setCurrentHunkIndex(change);
 }

@@ -55,7 +55,7 @@ BundleReview withoutBundleDetails(const OfflineReview &folders)
 PlannedChanges::PlannedChanges(PlanSession &session) : m_session(session)
 {
     connect(&session, &PlanSession::planChanged, this, &PlannedChanges::invalidate);
-    connect(&session.passwords(), &SessionPasswords::changed, this, &PlannedChanges::invalidate);
+    connect(&session.passwords(), &SessionPasswords::settled, this, &PlannedChanges::invalidate);
     connect(&session.passwords(), &SessionPasswords::newNamesChanged, this,
             &PlannedChanges::invalidate);
     connect(&session, &PlanSession::awaitedFileChanged, this, &PlannedChanges::invalidate);

@@ -1,6 +1,5 @@
 #include "setup/changes/reviewdiffs.h"
 
-#include "base/document/secretvalues.h"
 #include "setup/review/review.h"
 
 namespace das {
@@ -10,14 +9,8 @@ namespace {
 QList<FilePreview> createFilePreviews(const QString &node, const QList<FileChange> &files)
 {
     QList<FilePreview> previews;
-    for (const FileChange &file : files) {
-        const FileDiff maskedDiff = unifiedDiff(node, file, PasswordVisibility::Masked);
-        const bool diffContainsPassword = maskedDiff.unified.contains(kMaskedPassword);
-        previews.append({file, maskedDiff,
-                         diffContainsPassword
-                             ? unifiedDiff(node, file, PasswordVisibility::Shown).unified
-                             : maskedDiff.unified});
-    }
+    for (const FileChange &file : files)
+        previews.append({file, unifiedDiff(node, file, PasswordVisibility::Masked)});
     return previews;
 }
 

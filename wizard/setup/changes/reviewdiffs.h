@@ -9,8 +9,7 @@ struct Review;
 /// The change that the next deployment will make to one file, and the diff that shows it.
 struct FilePreview {
     FileChange change;
-    FileDiff maskedDiff;  ///< The diff with masked passwords.
-    QString unmaskedDiff; ///< The unified diff with visible passwords.
+    FileDiff maskedDiff; ///< The diff with masked passwords.
 };
 
 struct NodeDiffs {
