@@ -2,9 +2,9 @@
 # To compare two builds, run bench.py directly.
 add_custom_target(bench
     COMMAND ${CMAKE_COMMAND} -E env PYTHONDONTWRITEBYTECODE=1 python3 ${CMAKE_CURRENT_SOURCE_DIR}/bench.py $<TARGET_FILE:das-setup>
-            --typing $<TARGET_FILE:das_typing>
-    DEPENDS das-setup das-setup-wizard das_typing USES_TERMINAL VERBATIM)
+            --driver $<TARGET_FILE:das_window_driver>
+    DEPENDS das-setup das-setup-wizard das_window_driver USES_TERMINAL VERBATIM)
 
-add_executable(das_typing EXCLUDE_FROM_ALL typing.cpp)
-target_link_libraries(das_typing PRIVATE das_wizard_operate das_options)
-set_target_properties(das_typing PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/tests) # The helper programs are found relative to this folder.
+find_package(Qt6 REQUIRED COMPONENTS Test)
+add_library(das_window_driver MODULE EXCLUDE_FROM_ALL windowdriver.cpp)
+target_link_libraries(das_window_driver PRIVATE Qt6::Widgets Qt6::Test das_options)
