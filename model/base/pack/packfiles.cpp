@@ -30,9 +30,12 @@ Result<ConfigDocument> readDocument(const PackSource &pack, const QString &path,
     if (!file || !*file)
         return file.transform([&name](const auto & /*none*/) { return ConfigDocument{name}; });
     static RecentResults<ByteArrays, Result<ConfigDocument>> documents(kCapacityForNodeFiles);
-    return documents.resultFor(
-        {{name.toUtf8(), QByteArray::number(int(kind)), (*file)->bytes}},
+    Result<ConfigDocument> document = documents.resultFor(
+        {{QByteArray::number(int(kind)), (*file)->bytes}},
         [&](const ByteArrays & /*key*/) { return parseDocument((*file)->bytes, name, kind); });
+    if (document)
+        document->file = name; // The same bytes may have been read in another folder.
+    return document;
 }
 
 /// Returns the value of the property `key`. If the key is repeated, the last line wins
