@@ -48,7 +48,7 @@ def compare(heading: str, runs: int, rivals: Mapping[str, Callable[[], Costs]]) 
         for name in references:
             if title in results[name][0]:
                 theirs = [run[title] for run in results[name]]
-                ratio = statistics.median(one.seconds / other.seconds for one, other in zip(costs, theirs))
+                ratio = statistics.median(one.seconds / other.seconds for one, other in zip(costs, theirs, strict=True))
                 line += f' | {name}{describe(theirs)} x{ratio:.2f}'
         print(line, flush=True)
 

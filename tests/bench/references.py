@@ -26,7 +26,8 @@ class References:
             plan.run('bundle', plan.file, '--out', plan.home / state)
             for node in self.nodes:
                 with zipfile.ZipFile(plan.home / state / f'{node}.zip') as bundle:
-                    bundle.extractall(folder / state / node, [name for name in bundle.namelist() if name.startswith(('bin/', 'repository/'))])
+                    product_files = [name for name in bundle.namelist() if name.startswith(('bin/', 'repository/'))]
+                    bundle.extractall(folder / state / node, product_files)
             plan.change_one_setting()
 
     def shell(self, script: str, *arguments: str | Path) -> Cost:
@@ -60,7 +61,8 @@ class References:
         files = [file.relative_to(sources) for file in sorted(sources.rglob('*')) if file.is_file()]
         manifest = self.folder / 'site.pp'
         folders = sorted({folder for file in files if file.suffix in BINARY_SUFFIXES for folder in file.parents[:-2]})
-        manifest.write_text(''.join([*map(self.unpacking, self.nodes), *(self.resource(folder, 'ensure => directory') for folder in folders),
+        manifest.write_text(''.join([*map(self.unpacking, self.nodes),
+                                     *(self.resource(folder, 'ensure => directory') for folder in folders),
                                      *(self.resource(file, self.content(sources, file)) for file in files)]))
         # As root, Puppet would also manage its own folders in /etc and /var.
         cost = measure('unshare', '--map-user=1000', '--map-group=1000', 'puppet', 'apply', '--facts_terminus', 'memory',

@@ -15,6 +15,7 @@
 #include <QTemporaryDir>
 
 #include <algorithm>
+#include <functional>
 
 namespace das {
 
@@ -132,6 +133,16 @@ QStringList awaitedJarNames(ClusterPlan plan, const JarInventory &jars)
     return names;
 }
 
+/// Returns true if `pack` has neither the download `name` nor, for a default driver, another one.
+bool lacksNamedJar(const QString &name, const PackInspectionResult &pack)
+{
+    const DatabaseType *type = databaseTypeOfJar(name);
+    if (type == nullptr)
+        return !pack.installedJarNames.contains(name);
+    return isSpareDriver(name) ? driversAmong(pack.driverPaths, *type).isEmpty()
+                               : pack.driverPaths.filter(u'/' + name).isEmpty();
+}
+
 /// Gives the jars that `plan` names alone the paths of their downloads, if they are among `jars`.
 /// Returns their names.
 QStringList useNamedDownloads(ClusterPlan &plan, const JarInventory &jars)
@@ -222,14 +233,7 @@ QList<JarDownloadInfo> missingJars(const ClusterPlan &plan, const PackInspection
             jars.append(driverToDownload(connection));
     }
     for (const QString &name : awaitedJarNames(plan, packs.jars)) {
-        const DatabaseType *type = databaseTypeOfJar(name);
-        const auto lacksJar = [&](const PackInspectionResult &pack) {
-            if (type == nullptr)
-                return !pack.installedJarNames.contains(name);
-            return isSpareDriver(name) ? driversAmong(pack.driverPaths, *type).isEmpty()
-                                       : pack.driverPaths.filter(u'/' + name).isEmpty();
-        };
-        if (sources.isEmpty() || isMissingFromAnyPack(lacksJar))
+        if (sources.isEmpty() || isMissingFromAnyPack(std::bind_front(lacksNamedJar, name)))
             jars.append(*downloadNamed(name));
     }
     if (plan.deploymentSync.kind != DeploymentSyncKind::Svn)
