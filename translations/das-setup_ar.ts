@@ -3527,22 +3527,6 @@
         <translation>الخطوات الأولى:</translation>
     </message>
     <message>
-        <source>creates a sample plan to edit</source>
-        <translation>ينشئ خطة نموذجية لتعديلها</translation>
-    </message>
-    <message>
-        <source>lists its issues</source>
-        <translation>يسرد مشكلاتها</translation>
-    </message>
-    <message>
-        <source>tests the connections</source>
-        <translation>يختبر الاتصالات</translation>
-    </message>
-    <message>
-        <source>shows every line that will change</source>
-        <translation>يعرض كل سطر سيتغير</translation>
-    </message>
-    <message>
         <source>The password of the %1 user</source>
         <translation>كلمة مرور مستخدم %1</translation>
     </message>
@@ -5881,10 +5865,6 @@
         <translation>تم تنزيل %1 من %2</translation>
     </message>
     <message>
-        <source>tries it on this computer</source>
-        <translation>يجرّبه على هذا الحاسوب</translation>
-    </message>
-    <message>
         <source>Commands that set up a cluster:</source>
         <translation>أوامر إعداد العنقود:</translation>
     </message>
@@ -7827,10 +7807,6 @@
     <message>
         <source>The database server refuses the MyISAM tables of a record store</source>
         <translation>يرفض خادم قاعدة البيانات جداول MyISAM لأحد مخازن سجلات البيانات</translation>
-    </message>
-    <message>
-        <source>shows whether the cluster works</source>
-        <translation>يعرض ما إذا كان العنقود يعمل</translation>
     </message>
     <message>
         <source>Renewed the certificate. The key is the same, so Secure Vault keeps working.</source>
@@ -12014,14 +11990,6 @@
         <translation>لم يعد الخادم يوفره</translation>
     </message>
     <message>
-        <source>creates a zip for each node</source>
-        <translation>ينشئ ملف zip لكل عقدة</translation>
-    </message>
-    <message>
-        <source>or deploys over SSH</source>
-        <translation>أو ينشر عبر SSH</translation>
-    </message>
-    <message>
         <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
         <translation>أعد تثبيت MariaDB Connector/C، أو النسخة المحمولة من DAS Setup. التفاصيل: %1</translation>
     </message>
@@ -13431,10 +13399,6 @@
         <translation>لها القيم الافتراضية نفسها لعنقود جديد في النافذة. استبدل عناوينها ومضيفيها بما لديك.</translation>
     </message>
     <message>
-        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove %4 from it</source>
-        <translation>%1 مفقودة، وللعنقود واحدة بالفعل. اسأل من أنشأها، واستخدم --secrets FILE أو %3، أو استعد %2. إذا كانت الخطة نسخة لعنقود جديد فاحذف %4 منها</translation>
-    </message>
-    <message>
         <source>The plan now records which passwords exist. Give your colleagues this version, so that they get no second ones.</source>
         <translation>تسجّل الخطة الآن كلمات المرور الموجودة. أعطِ زملاءك هذه النسخة كي لا يحصلوا على كلمات أخرى.</translation>
     </message>
@@ -14773,6 +14737,150 @@
     <message>
         <source>The copy of the data was not confirmed</source>
         <translation>لم يُؤكَّد نسخ البيانات</translation>
+    </message>
+    <message>
+        <source>Enter your own addresses in that plan.</source>
+        <translation>أدخل عناوينك في تلك الخطة.</translation>
+    </message>
+    <message>
+        <source>--like: add --name with the name of the new cluster</source>
+        <translation>--like: أضف --name مع اسم العنقود الجديد</translation>
+    </message>
+    <message>
+        <source>--name: choose another name, because both clusters would have %1</source>
+        <translation>--name: اختر اسمًا آخر، لأن العنقودين سيشتركان في %1</translation>
+    </message>
+    <message>
+        <source>Enter the ip of each node in the new plan. Its first bundles or deployment create its own passwords and key.</source>
+        <translation>أدخل ip لكل عقدة في الخطة الجديدة. أول رزم أو أول نشر ينشئ كلمات المرور والمفتاح الخاصة بها.</translation>
+    </message>
+    <message>
+        <source>Keeps the product, the roles, the services and the tuning of this plan, for a second cluster that shares no data or secret with it</source>
+        <translation>يحتفظ بمنتج هذه الخطة وأدوارها وخدماتها وضبطها، لعنقود ثانٍ لا يشاركها أي بيانات أو أسرار</translation>
+    </message>
+    <message>
+        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. For a new cluster, make its plan with the option --like of the command sample</source>
+        <translation>%1 مفقودة، وللعنقود واحدة بالفعل. اسأل من أنشأها، واستخدم --secrets FILE أو %3، أو استعد %2. لعنقود جديد، أنشئ خطته بالخيار --like للأمر sample</translation>
+    </message>
+    <message>
+        <source>No bundle carries these files, which were added to the unpacked product pack or edited there: %1. Give them to the nodes&apos; administrators yourself.</source>
+        <translation>لا تحمل أي رزمة هذه الملفات التي أُضيفت إلى حزمة المنتج المفكوكة أو عُدّلت فيها: %1. سلّمها بنفسك إلى مسؤولي العقد.</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the database %2 too</source>
+        <translation>لعنقود آخر، هو %1، قاعدة البيانات %2 أيضًا</translation>
+    </message>
+    <message>
+        <source>Each cluster would read and change the data of the other.</source>
+        <translation>سيقرأ كل عنقود بيانات الآخر ويغيّرها.</translation>
+    </message>
+    <message>
+        <source>Enter another name for this database</source>
+        <translation>أدخل اسمًا آخر لقاعدة البيانات هذه</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the user database %2 too</source>
+        <translation>لعنقود آخر، هو %1، قاعدة بيانات المستخدمين %2 أيضًا</translation>
+    </message>
+    <message>
+        <source>Both clusters have the same users, and the administrator password of the one that starts first.</source>
+        <translation>للعنقودين المستخدمون أنفسهم، وكلمة مرور مسؤول العنقود الذي يبدأ أولًا.</translation>
+    </message>
+    <message>
+        <source>Unless you intend that, enter another name for this database</source>
+        <translation>إن لم تقصد ذلك فأدخل اسمًا آخر لقاعدة البيانات هذه</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the HBase of %2 too</source>
+        <translation>لعنقود آخر، هو %1، HBase الخاص بـ %2 أيضًا</translation>
+    </message>
+    <message>
+        <source>The names of the tables are fixed, so the events of both clusters would mix.</source>
+        <translation>أسماء الجداول ثابتة، لذا ستختلط أحداث العنقودين.</translation>
+    </message>
+    <message>
+        <source>Enter another HBase, or store the events in a database</source>
+        <translation>أدخل HBase آخر، أو خزّن الأحداث في قاعدة بيانات</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the file system %2 too</source>
+        <translation>لعنقود آخر، هو %1، نظام الملفات %2 أيضًا</translation>
+    </message>
+    <message>
+        <source>Both clusters would write their search index into the same folder.</source>
+        <translation>سيكتب العنقودان فهرس البحث في المجلد نفسه.</translation>
+    </message>
+    <message>
+        <source>Enter another HDFS, or store the events in a database</source>
+        <translation>أدخل HDFS آخر، أو خزّن الأحداث في قاعدة بيانات</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the Subversion folder %2 too</source>
+        <translation>لعنقود آخر، هو %1، مجلد Subversion %2 أيضًا</translation>
+    </message>
+    <message>
+        <source>Each cluster would run the artifacts of the other.</source>
+        <translation>سيشغّل كل عنقود عناصر الآخر.</translation>
+    </message>
+    <message>
+        <source>Enter another folder of the repository</source>
+        <translation>أدخل مجلدًا آخر في المستودع</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the domain %2 too</source>
+        <translation>لعنقود آخر، هو %1، النطاق %2 أيضًا</translation>
+    </message>
+    <message>
+        <source>The nodes and the bundles of the two clusters could be taken for each other.</source>
+        <translation>قد تلتبس عقد العنقودين ورزمهما.</translation>
+    </message>
+    <message>
+        <source>Enter another cluster domain</source>
+        <translation>أدخل نطاقًا آخر للعنقود</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the keystore %2 too</source>
+        <translation>لعنقود آخر، هو %1، مخزن المفاتيح %2 أيضًا</translation>
+    </message>
+    <message>
+        <source>Whoever has a node of one cluster could impersonate the other.</source>
+        <translation>من يملك عقدة من أحد العنقودين يستطيع انتحال الآخر.</translation>
+    </message>
+    <message>
+        <source>Click New key pair on the Security page, or set security/keystore to &quot;new&quot;</source>
+        <translation>انقر على زوج مفاتيح جديد في صفحة الأمان، أو اضبط security/keystore على &quot;new&quot;</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the folder %2 too</source>
+        <translation>لعنقود آخر، هو %1، المجلد %2 أيضًا</translation>
+    </message>
+    <message>
+        <source>A deployment would replace that node of the other cluster.</source>
+        <translation>سيستبدل النشر تلك العقدة من العنقود الآخر.</translation>
+    </message>
+    <message>
+        <source>Enter another address or another folder</source>
+        <translation>أدخل عنوانًا آخر أو مجلدًا آخر</translation>
+    </message>
+    <message>
+        <source>The other plan is %1.</source>
+        <translation>الخطة الأخرى هي %1.</translation>
+    </message>
+    <message>
+        <source>One HBase cannot keep the events of two clusters apart. Enter another HBase as the event store, or store the events in a database.</source>
+        <translation>لا يستطيع HBase واحد فصل أحداث عنقودين. أدخل HBase آخر مخزنًا للأحداث، أو خزّن الأحداث في قاعدة بيانات.</translation>
+    </message>
+    <message>
+        <source>The plan is saved in its new place. Delete this file yourself, because it could not be removed: %1</source>
+        <translation>حُفظت الخطة في مكانها الجديد. احذف هذا الملف بنفسك، لأنه تعذّرت إزالته: %1</translation>
+    </message>
+    <message>
+        <source>The cluster of %1 has this keystore too, so it was not changed</source>
+        <translation>لعنقود %1 مخزن المفاتيح هذا أيضًا، لذا لم يُغيَّر</translation>
+    </message>
+    <message>
+        <source>If this plan is a copy for a new cluster, delete it instead, because it also keeps the other one&apos;s passwords. Then click New cluster like this one, or use the option --like of the command sample</source>
+        <translation>إذا كانت هذه الخطة نسخة لعنقود جديد فاحذفها بدلًا من ذلك، لأنها تحتفظ أيضًا بكلمات مرور العنقود الآخر. ثم انقر على عنقود جديد مثل هذا، أو استخدم الخيار --like للأمر sample</translation>
     </message>
 </context>
 <context>
@@ -16289,6 +16397,26 @@ If the databases are on several servers, add connections under &quot;More option
         <source>If something has failed, send the newest log in this folder:</source>
         <translation>إذا فشل شيء ما، فأرسل أحدث سجل في هذا المجلد:</translation>
     </message>
+    <message>
+        <source>Move %1 to another file?</source>
+        <translation>هل تريد نقل %1 إلى ملف آخر؟</translation>
+    </message>
+    <message>
+        <source>It stays the same cluster, and takes its passwords along. The old file is removed, and its keystore and bundles stay where they are. A second cluster needs its own databases and secrets.</source>
+        <translation>يبقى العنقود نفسه، وتنتقل معه كلمات مروره. يُزال الملف القديم، ويبقى مخزن المفاتيح والرزم في مكانها. يحتاج العنقود الثاني إلى قواعد بيانات وأسرار خاصة به.</translation>
+    </message>
+    <message>
+        <source>&amp;Move...</source>
+        <translation>نقل(&amp;M)...</translation>
+    </message>
+    <message>
+        <source>&amp;New cluster like this one</source>
+        <translation>عنقود جديد مثل هذا(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>إلغاء</translation>
+    </message>
 </context>
 <context>
     <name>das::DiffView</name>
@@ -17071,6 +17199,30 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Its certificate has not been read</source>
         <translation>لم تُقرأ شهادته</translation>
+    </message>
+    <message>
+        <source>New key pair...</source>
+        <translation>زوج مفاتيح جديد...</translation>
+    </message>
+    <message>
+        <source>Creates another key pair in new files. The present keystore is not changed.</source>
+        <translation>ينشئ زوج مفاتيح آخر في ملفات جديدة. لا يتغيّر مخزن المفاتيح الحالي.</translation>
+    </message>
+    <message>
+        <source>Create a new key pair?</source>
+        <translation>هل تريد إنشاء زوج مفاتيح جديد؟</translation>
+    </message>
+    <message>
+        <source>If the cluster runs, its publishers must import the new certificate before you deploy it, and the passwords that its servers have encrypted must be entered again.</source>
+        <translation>إذا كان العنقود يعمل فيجب أن يستورد ناشروه الشهادة الجديدة قبل نشرها، وأن يُعاد إدخال كلمات المرور التي شفّرتها خوادمه.</translation>
+    </message>
+    <message>
+        <source>&amp;Create key pair</source>
+        <translation>إنشاء زوج مفاتيح(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>إلغاء</translation>
     </message>
 </context>
 <context>
@@ -18229,6 +18381,26 @@ If the databases are on several servers, add connections under &quot;More option
         <source>A new cluster</source>
         <translation>عنقود جديد</translation>
     </message>
+    <message>
+        <source>Reloading discards your unsaved changes in this window.</source>
+        <translation>إعادة التحميل تتجاهل تغييراتك غير المحفوظة في هذه النافذة.</translation>
+    </message>
+    <message>
+        <source>&amp;Reload</source>
+        <translation>إعادة التحميل(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep my changes</source>
+        <translation>الاحتفاظ بتغييراتي(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Cannot reload the plan</source>
+        <translation>تعذّرت إعادة تحميل الخطة</translation>
+    </message>
+    <message>
+        <source>Cannot move the plan</source>
+        <translation>تعذّر نقل الخطة</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanIssueList</name>
@@ -18423,6 +18595,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>With this product, a pair counts active sessions twice in their chart. One receiver counts right, but has no failover; for that, choose Custom.</source>
         <translation>مع هذا المنتج يعدّ الزوج الجلسات النشطة مرتين في مخططها. المستقبِل الواحد يعدّ عدًّا صحيحًا لكنه بلا تجاوز للفشل؛ لذلك اختر &quot;مخصص&quot;.</translation>
+    </message>
+    <message>
+        <source>Name the new cluster, and then enter the addresses of its nodes. It has the roles, services and tuning of %1, and its own databases and secrets.</source>
+        <translation>سمِّ العنقود الجديد، ثم أدخل عناوين عقده. له أدوار %1 وخدماته وضبطه، وقواعد بيانات وأسرار خاصة به.</translation>
     </message>
 </context>
 <context>
@@ -19218,6 +19394,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>&amp;Quit</source>
         <translation>إنهاء(&amp;Q)</translation>
     </message>
+    <message>
+        <source>New cluster li&amp;ke this one</source>
+        <translation>عنقود جديد مثل هذا(&amp;K)</translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
@@ -19499,6 +19679,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Stopped at step %1</source>
         <translation>توقف عند الخطوة %1</translation>
+    </message>
+    <message>
+        <source>New cluster like this one</source>
+        <translation>عنقود جديد مثل هذا</translation>
+    </message>
+    <message>
+        <source>New cluster like %1</source>
+        <translation>عنقود جديد مثل %1</translation>
     </message>
 </context>
 <context>

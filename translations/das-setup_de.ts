@@ -3523,22 +3523,6 @@
         <translation>Erste Schritte:</translation>
     </message>
     <message>
-        <source>creates a sample plan to edit</source>
-        <translation>erstellt einen Beispielplan zum Bearbeiten</translation>
-    </message>
-    <message>
-        <source>lists its issues</source>
-        <translation>listet dessen Probleme auf</translation>
-    </message>
-    <message>
-        <source>tests the connections</source>
-        <translation>testet die Verbindungen</translation>
-    </message>
-    <message>
-        <source>shows every line that will change</source>
-        <translation>zeigt jede Zeile, die sich ändern wird</translation>
-    </message>
-    <message>
         <source>The password of the %1 user</source>
         <translation>Das Passwort des %1-Benutzers</translation>
     </message>
@@ -5853,10 +5837,6 @@
         <translation>%1 von %2 heruntergeladen</translation>
     </message>
     <message>
-        <source>tries it on this computer</source>
-        <translation>probiert es auf diesem Computer aus</translation>
-    </message>
-    <message>
         <source>Commands that set up a cluster:</source>
         <translation>Befehle zum Einrichten eines Clusters:</translation>
     </message>
@@ -7763,10 +7743,6 @@
     <message>
         <source>The database server refuses the MyISAM tables of a record store</source>
         <translation>Der Datenbankserver lehnt die MyISAM-Tabellen eines Datensatzspeichers ab</translation>
-    </message>
-    <message>
-        <source>shows whether the cluster works</source>
-        <translation>zeigt, ob der Cluster funktioniert</translation>
     </message>
     <message>
         <source>Renewed the certificate. The key is the same, so Secure Vault keeps working.</source>
@@ -11830,14 +11806,6 @@
         <translation>der Server bietet sie nicht mehr an</translation>
     </message>
     <message>
-        <source>creates a zip for each node</source>
-        <translation>erstellt eine ZIP-Datei je Knoten</translation>
-    </message>
-    <message>
-        <source>or deploys over SSH</source>
-        <translation>oder stellt über SSH bereit</translation>
-    </message>
-    <message>
         <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
         <translation>Installieren Sie MariaDB Connector/C oder die portable Version von DAS Setup neu. Details: %1</translation>
     </message>
@@ -13239,10 +13207,6 @@
         <translation>Er hat dieselben Standardwerte wie ein neuer Cluster im Fenster. Ersetzen Sie seine Adressen und Hosts durch Ihre eigenen.</translation>
     </message>
     <message>
-        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove %4 from it</source>
-        <translation>%1 fehlt, und der Cluster hat bereits eines. Fragen Sie die Person, die es erstellt hat, und verwenden Sie --secrets FILE oder %3, oder stellen Sie %2 wieder her. Ist der Plan eine Kopie für einen neuen Cluster, entfernen Sie %4 daraus</translation>
-    </message>
-    <message>
         <source>The plan now records which passwords exist. Give your colleagues this version, so that they get no second ones.</source>
         <translation>Der Plan vermerkt jetzt, welche Passwörter existieren. Geben Sie Ihren Kollegen diese Version, damit sie keine zweiten erhalten.</translation>
     </message>
@@ -14565,6 +14529,150 @@
     <message>
         <source>The copy of the data was not confirmed</source>
         <translation>Die Kopie der Daten wurde nicht bestätigt</translation>
+    </message>
+    <message>
+        <source>Enter your own addresses in that plan.</source>
+        <translation>Tragen Sie in diesen Plan Ihre eigenen Adressen ein.</translation>
+    </message>
+    <message>
+        <source>--like: add --name with the name of the new cluster</source>
+        <translation>--like: Fügen Sie --name mit dem Namen des neuen Clusters hinzu</translation>
+    </message>
+    <message>
+        <source>--name: choose another name, because both clusters would have %1</source>
+        <translation>--name: Wählen Sie einen anderen Namen, sonst hätten beide Cluster %1</translation>
+    </message>
+    <message>
+        <source>Enter the ip of each node in the new plan. Its first bundles or deployment create its own passwords and key.</source>
+        <translation>Tragen Sie im neuen Plan die ip jedes Knotens ein. Seine ersten Bundles oder seine erste Bereitstellung erzeugen eigene Passwörter und einen eigenen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Keeps the product, the roles, the services and the tuning of this plan, for a second cluster that shares no data or secret with it</source>
+        <translation>Übernimmt Produkt, Rollen, Dienste und Feineinstellungen dieses Plans für einen zweiten Cluster, der weder Daten noch Geheimnisse mit ihm teilt</translation>
+    </message>
+    <message>
+        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. For a new cluster, make its plan with the option --like of the command sample</source>
+        <translation>%1 fehlt, und der Cluster hat bereits eines. Fragen Sie die Person, die es erstellt hat, und verwenden Sie --secrets FILE oder %3, oder stellen Sie %2 wieder her. Den Plan eines neuen Clusters erstellen Sie mit der Option --like des Befehls sample</translation>
+    </message>
+    <message>
+        <source>No bundle carries these files, which were added to the unpacked product pack or edited there: %1. Give them to the nodes&apos; administrators yourself.</source>
+        <translation>Kein Bundle enthält diese Dateien, die dem entpackten Produktpaket hinzugefügt oder dort bearbeitet wurden: %1. Geben Sie sie selbst an die Administratoren der Knoten weiter.</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the database %2 too</source>
+        <translation>Auch ein anderer Cluster, %1, hat die Datenbank %2</translation>
+    </message>
+    <message>
+        <source>Each cluster would read and change the data of the other.</source>
+        <translation>Jeder Cluster würde die Daten des anderen lesen und ändern.</translation>
+    </message>
+    <message>
+        <source>Enter another name for this database</source>
+        <translation>Geben Sie für diese Datenbank einen anderen Namen ein</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the user database %2 too</source>
+        <translation>Auch ein anderer Cluster, %1, hat die Benutzerdatenbank %2</translation>
+    </message>
+    <message>
+        <source>Both clusters have the same users, and the administrator password of the one that starts first.</source>
+        <translation>Beide Cluster haben dieselben Benutzer und das Administratorpasswort des Clusters, der zuerst startet.</translation>
+    </message>
+    <message>
+        <source>Unless you intend that, enter another name for this database</source>
+        <translation>Wenn das nicht beabsichtigt ist, geben Sie für diese Datenbank einen anderen Namen ein</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the HBase of %2 too</source>
+        <translation>Auch ein anderer Cluster, %1, hat das HBase von %2</translation>
+    </message>
+    <message>
+        <source>The names of the tables are fixed, so the events of both clusters would mix.</source>
+        <translation>Die Namen der Tabellen sind fest, daher würden sich die Ereignisse beider Cluster vermischen.</translation>
+    </message>
+    <message>
+        <source>Enter another HBase, or store the events in a database</source>
+        <translation>Geben Sie ein anderes HBase ein, oder speichern Sie die Ereignisse in einer Datenbank</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the file system %2 too</source>
+        <translation>Auch ein anderer Cluster, %1, hat das Dateisystem %2</translation>
+    </message>
+    <message>
+        <source>Both clusters would write their search index into the same folder.</source>
+        <translation>Beide Cluster würden ihren Suchindex in denselben Ordner schreiben.</translation>
+    </message>
+    <message>
+        <source>Enter another HDFS, or store the events in a database</source>
+        <translation>Geben Sie ein anderes HDFS ein, oder speichern Sie die Ereignisse in einer Datenbank</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the Subversion folder %2 too</source>
+        <translation>Auch ein anderer Cluster, %1, hat den Subversion-Ordner %2</translation>
+    </message>
+    <message>
+        <source>Each cluster would run the artifacts of the other.</source>
+        <translation>Jeder Cluster würde die Artefakte des anderen ausführen.</translation>
+    </message>
+    <message>
+        <source>Enter another folder of the repository</source>
+        <translation>Geben Sie einen anderen Ordner des Repositorys ein</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the domain %2 too</source>
+        <translation>Auch ein anderer Cluster, %1, hat die Domäne %2</translation>
+    </message>
+    <message>
+        <source>The nodes and the bundles of the two clusters could be taken for each other.</source>
+        <translation>Die Knoten und die Bundles der beiden Cluster könnten verwechselt werden.</translation>
+    </message>
+    <message>
+        <source>Enter another cluster domain</source>
+        <translation>Geben Sie eine andere Cluster-Domäne ein</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the keystore %2 too</source>
+        <translation>Auch ein anderer Cluster, %1, hat den Keystore %2</translation>
+    </message>
+    <message>
+        <source>Whoever has a node of one cluster could impersonate the other.</source>
+        <translation>Wer einen Knoten des einen Clusters hat, könnte sich als der andere ausgeben.</translation>
+    </message>
+    <message>
+        <source>Click New key pair on the Security page, or set security/keystore to &quot;new&quot;</source>
+        <translation>Klicken Sie auf der Seite Sicherheit auf Neues Schlüsselpaar, oder setzen Sie security/keystore auf &quot;new&quot;</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the folder %2 too</source>
+        <translation>Auch ein anderer Cluster, %1, hat den Ordner %2</translation>
+    </message>
+    <message>
+        <source>A deployment would replace that node of the other cluster.</source>
+        <translation>Eine Bereitstellung würde diesen Knoten des anderen Clusters ersetzen.</translation>
+    </message>
+    <message>
+        <source>Enter another address or another folder</source>
+        <translation>Geben Sie eine andere Adresse oder einen anderen Ordner ein</translation>
+    </message>
+    <message>
+        <source>The other plan is %1.</source>
+        <translation>Der andere Plan ist %1.</translation>
+    </message>
+    <message>
+        <source>One HBase cannot keep the events of two clusters apart. Enter another HBase as the event store, or store the events in a database.</source>
+        <translation>Ein HBase kann die Ereignisse zweier Cluster nicht trennen. Geben Sie als Ereignisspeicher ein anderes HBase ein, oder speichern Sie die Ereignisse in einer Datenbank.</translation>
+    </message>
+    <message>
+        <source>The plan is saved in its new place. Delete this file yourself, because it could not be removed: %1</source>
+        <translation>Der Plan ist am neuen Ort gespeichert. Löschen Sie diese Datei selbst, denn sie ließ sich nicht entfernen: %1</translation>
+    </message>
+    <message>
+        <source>The cluster of %1 has this keystore too, so it was not changed</source>
+        <translation>Auch der Cluster von %1 hat diesen Keystore, daher wurde er nicht geändert</translation>
+    </message>
+    <message>
+        <source>If this plan is a copy for a new cluster, delete it instead, because it also keeps the other one&apos;s passwords. Then click New cluster like this one, or use the option --like of the command sample</source>
+        <translation>Ist dieser Plan eine Kopie für einen neuen Cluster, löschen Sie ihn stattdessen, denn er behält auch die Passwörter des anderen. Klicken Sie dann auf Neuer Cluster wie dieser, oder verwenden Sie die Option --like des Befehls sample</translation>
     </message>
 </context>
 <context>
@@ -15989,6 +16097,26 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <source>If something has failed, send the newest log in this folder:</source>
         <translation>Wenn etwas fehlgeschlagen ist, senden Sie das neueste Protokoll aus diesem Ordner:</translation>
     </message>
+    <message>
+        <source>Move %1 to another file?</source>
+        <translation>%1 in eine andere Datei verschieben?</translation>
+    </message>
+    <message>
+        <source>It stays the same cluster, and takes its passwords along. The old file is removed, and its keystore and bundles stay where they are. A second cluster needs its own databases and secrets.</source>
+        <translation>Es bleibt derselbe Cluster, und seine Passwörter ziehen mit um. Die alte Datei wird entfernt; Keystore und Bundles bleiben, wo sie sind. Ein zweiter Cluster braucht eigene Datenbanken und Geheimnisse.</translation>
+    </message>
+    <message>
+        <source>&amp;Move...</source>
+        <translation>&amp;Verschieben...</translation>
+    </message>
+    <message>
+        <source>&amp;New cluster like this one</source>
+        <translation>&amp;Neuer Cluster wie dieser</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
 </context>
 <context>
     <name>das::DiffView</name>
@@ -16739,6 +16867,30 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     <message>
         <source>Its certificate has not been read</source>
         <translation>Sein Zertifikat wurde nicht gelesen</translation>
+    </message>
+    <message>
+        <source>New key pair...</source>
+        <translation>Neues Schlüsselpaar...</translation>
+    </message>
+    <message>
+        <source>Creates another key pair in new files. The present keystore is not changed.</source>
+        <translation>Erstellt ein weiteres Schlüsselpaar in neuen Dateien. Der bisherige Keystore wird nicht geändert.</translation>
+    </message>
+    <message>
+        <source>Create a new key pair?</source>
+        <translation>Ein neues Schlüsselpaar erstellen?</translation>
+    </message>
+    <message>
+        <source>If the cluster runs, its publishers must import the new certificate before you deploy it, and the passwords that its servers have encrypted must be entered again.</source>
+        <translation>Wenn der Cluster läuft, müssen seine Publisher das neue Zertifikat vor der Bereitstellung importieren, und die von seinen Servern verschlüsselten Passwörter müssen neu eingegeben werden.</translation>
+    </message>
+    <message>
+        <source>&amp;Create key pair</source>
+        <translation>Schlüsselpaar &amp;erstellen</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
     </message>
 </context>
 <context>
@@ -17793,6 +17945,26 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <source>A new cluster</source>
         <translation>Ein neuer Cluster</translation>
     </message>
+    <message>
+        <source>Reloading discards your unsaved changes in this window.</source>
+        <translation>Das Neuladen verwirft Ihre ungespeicherten Änderungen in diesem Fenster.</translation>
+    </message>
+    <message>
+        <source>&amp;Reload</source>
+        <translation>&amp;Neu laden</translation>
+    </message>
+    <message>
+        <source>&amp;Keep my changes</source>
+        <translation>Meine Änderungen &amp;behalten</translation>
+    </message>
+    <message>
+        <source>Cannot reload the plan</source>
+        <translation>Der Plan kann nicht neu geladen werden</translation>
+    </message>
+    <message>
+        <source>Cannot move the plan</source>
+        <translation>Der Plan kann nicht verschoben werden</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanIssueList</name>
@@ -17983,6 +18155,10 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     <message>
         <source>With this product, a pair counts active sessions twice in their chart. One receiver counts right, but has no failover; for that, choose Custom.</source>
         <translation>Bei diesem Produkt zählt ein Paar aktive Sitzungen in deren Diagramm doppelt. Ein einzelner Empfänger zählt richtig, hat aber kein Failover; wählen Sie dafür „Benutzerdefiniert“.</translation>
+    </message>
+    <message>
+        <source>Name the new cluster, and then enter the addresses of its nodes. It has the roles, services and tuning of %1, and its own databases and secrets.</source>
+        <translation>Benennen Sie den neuen Cluster, und geben Sie dann die Adressen seiner Knoten ein. Er hat die Rollen, Dienste und Feineinstellungen von %1 sowie eigene Datenbanken und Geheimnisse.</translation>
     </message>
 </context>
 <context>
@@ -18730,6 +18906,10 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
         <source>&amp;Quit</source>
         <translation>&amp;Beenden</translation>
     </message>
+    <message>
+        <source>New cluster li&amp;ke this one</source>
+        <translation>Neuer Cluster &amp;wie dieser</translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
@@ -18987,6 +19167,14 @@ Wenn die Datenbanken auf mehreren Servern liegen, fügen Sie unter „Weitere Op
     <message>
         <source>Stopped at step %1</source>
         <translation>Bei Schritt %1 unterbrochen</translation>
+    </message>
+    <message>
+        <source>New cluster like this one</source>
+        <translation>Neuer Cluster wie dieser</translation>
+    </message>
+    <message>
+        <source>New cluster like %1</source>
+        <translation>Neuer Cluster wie %1</translation>
     </message>
 </context>
 <context>

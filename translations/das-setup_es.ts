@@ -3523,22 +3523,6 @@
         <translation>Primeros pasos:</translation>
     </message>
     <message>
-        <source>creates a sample plan to edit</source>
-        <translation>crea un plan de ejemplo para editar</translation>
-    </message>
-    <message>
-        <source>lists its issues</source>
-        <translation>enumera sus problemas</translation>
-    </message>
-    <message>
-        <source>tests the connections</source>
-        <translation>prueba las conexiones</translation>
-    </message>
-    <message>
-        <source>shows every line that will change</source>
-        <translation>muestra cada línea que cambiará</translation>
-    </message>
-    <message>
         <source>The password of the %1 user</source>
         <translation>La contraseña del usuario de %1</translation>
     </message>
@@ -5853,10 +5837,6 @@
         <translation>Descargados: %1 de %2</translation>
     </message>
     <message>
-        <source>tries it on this computer</source>
-        <translation>lo prueba en este equipo</translation>
-    </message>
-    <message>
         <source>Commands that set up a cluster:</source>
         <translation>Comandos para configurar un clúster:</translation>
     </message>
@@ -7763,10 +7743,6 @@
     <message>
         <source>The database server refuses the MyISAM tables of a record store</source>
         <translation>El servidor de base de datos rechaza las tablas MyISAM de un almacén de registros</translation>
-    </message>
-    <message>
-        <source>shows whether the cluster works</source>
-        <translation>muestra si el clúster funciona</translation>
     </message>
     <message>
         <source>Renewed the certificate. The key is the same, so Secure Vault keeps working.</source>
@@ -11830,14 +11806,6 @@
         <translation>el servidor ya no lo ofrece</translation>
     </message>
     <message>
-        <source>creates a zip for each node</source>
-        <translation>crea un zip para cada nodo</translation>
-    </message>
-    <message>
-        <source>or deploys over SSH</source>
-        <translation>o despliega por SSH</translation>
-    </message>
-    <message>
         <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
         <translation>Reinstale MariaDB Connector/C o la versión portátil de DAS Setup. Detalles: %1</translation>
     </message>
@@ -13239,10 +13207,6 @@
         <translation>Tiene los mismos valores predeterminados que un clúster nuevo en la ventana. Reemplace sus direcciones y hosts por los suyos.</translation>
     </message>
     <message>
-        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove %4 from it</source>
-        <translation>Falta %1, y el clúster ya tiene una. Pregunte a quien la creó y use --secrets FILE o %3, o restaure %2. Si el plan es una copia para un clúster nuevo, quite %4 de él</translation>
-    </message>
-    <message>
         <source>The plan now records which passwords exist. Give your colleagues this version, so that they get no second ones.</source>
         <translation>El plan registra ahora qué contraseñas existen. Dé esta versión a sus colegas para que no reciban otras.</translation>
     </message>
@@ -14565,6 +14529,150 @@
     <message>
         <source>The copy of the data was not confirmed</source>
         <translation>No se confirmó la copia de los datos</translation>
+    </message>
+    <message>
+        <source>Enter your own addresses in that plan.</source>
+        <translation>Introduzca sus propias direcciones en ese plan.</translation>
+    </message>
+    <message>
+        <source>--like: add --name with the name of the new cluster</source>
+        <translation>--like: añada --name con el nombre del nuevo clúster</translation>
+    </message>
+    <message>
+        <source>--name: choose another name, because both clusters would have %1</source>
+        <translation>--name: elija otro nombre, porque ambos clústeres tendrían %1</translation>
+    </message>
+    <message>
+        <source>Enter the ip of each node in the new plan. Its first bundles or deployment create its own passwords and key.</source>
+        <translation>Introduzca la ip de cada nodo en el nuevo plan. Sus primeros paquetes o su primer despliegue crean sus propias contraseñas y su clave.</translation>
+    </message>
+    <message>
+        <source>Keeps the product, the roles, the services and the tuning of this plan, for a second cluster that shares no data or secret with it</source>
+        <translation>Conserva el producto, los roles, los servicios y los ajustes de este plan, para un segundo clúster que no comparte datos ni secretos con él</translation>
+    </message>
+    <message>
+        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. For a new cluster, make its plan with the option --like of the command sample</source>
+        <translation>Falta %1, y el clúster ya tiene una. Pregunte a quien la creó y use --secrets FILE o %3, o restaure %2. Para un clúster nuevo, cree su plan con la opción --like del comando sample</translation>
+    </message>
+    <message>
+        <source>No bundle carries these files, which were added to the unpacked product pack or edited there: %1. Give them to the nodes&apos; administrators yourself.</source>
+        <translation>Ningún paquete lleva estos archivos, que se añadieron a la distribución descomprimida o se editaron allí: %1. Entréguelos usted a los administradores de los nodos.</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the database %2 too</source>
+        <translation>Otro clúster, %1, también tiene la base de datos %2</translation>
+    </message>
+    <message>
+        <source>Each cluster would read and change the data of the other.</source>
+        <translation>Cada clúster leería y cambiaría los datos del otro.</translation>
+    </message>
+    <message>
+        <source>Enter another name for this database</source>
+        <translation>Introduzca otro nombre para esta base de datos</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the user database %2 too</source>
+        <translation>Otro clúster, %1, también tiene la base de datos de usuarios %2</translation>
+    </message>
+    <message>
+        <source>Both clusters have the same users, and the administrator password of the one that starts first.</source>
+        <translation>Ambos clústeres tienen los mismos usuarios, y la contraseña de administrador del que arranque primero.</translation>
+    </message>
+    <message>
+        <source>Unless you intend that, enter another name for this database</source>
+        <translation>Si no es lo que desea, introduzca otro nombre para esta base de datos</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the HBase of %2 too</source>
+        <translation>Otro clúster, %1, también tiene el HBase de %2</translation>
+    </message>
+    <message>
+        <source>The names of the tables are fixed, so the events of both clusters would mix.</source>
+        <translation>Los nombres de las tablas son fijos, así que los eventos de ambos clústeres se mezclarían.</translation>
+    </message>
+    <message>
+        <source>Enter another HBase, or store the events in a database</source>
+        <translation>Introduzca otro HBase, o guarde los eventos en una base de datos</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the file system %2 too</source>
+        <translation>Otro clúster, %1, también tiene el sistema de archivos %2</translation>
+    </message>
+    <message>
+        <source>Both clusters would write their search index into the same folder.</source>
+        <translation>Ambos clústeres escribirían su índice de búsqueda en la misma carpeta.</translation>
+    </message>
+    <message>
+        <source>Enter another HDFS, or store the events in a database</source>
+        <translation>Introduzca otro HDFS, o guarde los eventos en una base de datos</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the Subversion folder %2 too</source>
+        <translation>Otro clúster, %1, también tiene la carpeta de Subversion %2</translation>
+    </message>
+    <message>
+        <source>Each cluster would run the artifacts of the other.</source>
+        <translation>Cada clúster ejecutaría los artefactos del otro.</translation>
+    </message>
+    <message>
+        <source>Enter another folder of the repository</source>
+        <translation>Introduzca otra carpeta del repositorio</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the domain %2 too</source>
+        <translation>Otro clúster, %1, también tiene el dominio %2</translation>
+    </message>
+    <message>
+        <source>The nodes and the bundles of the two clusters could be taken for each other.</source>
+        <translation>Los nodos y los paquetes de los dos clústeres podrían confundirse.</translation>
+    </message>
+    <message>
+        <source>Enter another cluster domain</source>
+        <translation>Introduzca otro dominio del clúster</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the keystore %2 too</source>
+        <translation>Otro clúster, %1, también tiene el keystore %2</translation>
+    </message>
+    <message>
+        <source>Whoever has a node of one cluster could impersonate the other.</source>
+        <translation>Quien tenga un nodo de un clúster podría suplantar al otro.</translation>
+    </message>
+    <message>
+        <source>Click New key pair on the Security page, or set security/keystore to &quot;new&quot;</source>
+        <translation>Haga clic en Nuevo par de claves en la página Seguridad, o ponga security/keystore en &quot;new&quot;</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the folder %2 too</source>
+        <translation>Otro clúster, %1, también tiene la carpeta %2</translation>
+    </message>
+    <message>
+        <source>A deployment would replace that node of the other cluster.</source>
+        <translation>Un despliegue sustituiría ese nodo del otro clúster.</translation>
+    </message>
+    <message>
+        <source>Enter another address or another folder</source>
+        <translation>Introduzca otra dirección u otra carpeta</translation>
+    </message>
+    <message>
+        <source>The other plan is %1.</source>
+        <translation>El otro plan es %1.</translation>
+    </message>
+    <message>
+        <source>One HBase cannot keep the events of two clusters apart. Enter another HBase as the event store, or store the events in a database.</source>
+        <translation>Un solo HBase no puede separar los eventos de dos clústeres. Introduzca otro HBase como almacén de eventos, o guarde los eventos en una base de datos.</translation>
+    </message>
+    <message>
+        <source>The plan is saved in its new place. Delete this file yourself, because it could not be removed: %1</source>
+        <translation>El plan está guardado en su nuevo lugar. Borre usted este archivo, porque no se pudo eliminar: %1</translation>
+    </message>
+    <message>
+        <source>The cluster of %1 has this keystore too, so it was not changed</source>
+        <translation>El clúster de %1 también tiene este keystore, así que no se modificó</translation>
+    </message>
+    <message>
+        <source>If this plan is a copy for a new cluster, delete it instead, because it also keeps the other one&apos;s passwords. Then click New cluster like this one, or use the option --like of the command sample</source>
+        <translation>Si este plan es una copia para un clúster nuevo, mejor bórrelo, porque también conserva las contraseñas del otro. Después haga clic en Nuevo clúster como este, o use la opción --like del comando sample</translation>
     </message>
 </context>
 <context>
@@ -15989,6 +16097,26 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <source>If something has failed, send the newest log in this folder:</source>
         <translation>Si algo ha fallado, envíe el registro más reciente de esta carpeta:</translation>
     </message>
+    <message>
+        <source>Move %1 to another file?</source>
+        <translation>¿Mover %1 a otro archivo?</translation>
+    </message>
+    <message>
+        <source>It stays the same cluster, and takes its passwords along. The old file is removed, and its keystore and bundles stay where they are. A second cluster needs its own databases and secrets.</source>
+        <translation>Sigue siendo el mismo clúster, y se lleva sus contraseñas. El archivo anterior se elimina, y su keystore y sus paquetes se quedan donde están. Un segundo clúster necesita sus propias bases de datos y secretos.</translation>
+    </message>
+    <message>
+        <source>&amp;Move...</source>
+        <translation>&amp;Mover...</translation>
+    </message>
+    <message>
+        <source>&amp;New cluster like this one</source>
+        <translation>&amp;Nuevo clúster como este</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
 </context>
 <context>
     <name>das::DiffView</name>
@@ -16739,6 +16867,30 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     <message>
         <source>Its certificate has not been read</source>
         <translation>Su certificado no se ha leído</translation>
+    </message>
+    <message>
+        <source>New key pair...</source>
+        <translation>Nuevo par de claves...</translation>
+    </message>
+    <message>
+        <source>Creates another key pair in new files. The present keystore is not changed.</source>
+        <translation>Crea otro par de claves en archivos nuevos. El keystore actual no se modifica.</translation>
+    </message>
+    <message>
+        <source>Create a new key pair?</source>
+        <translation>¿Crear un nuevo par de claves?</translation>
+    </message>
+    <message>
+        <source>If the cluster runs, its publishers must import the new certificate before you deploy it, and the passwords that its servers have encrypted must be entered again.</source>
+        <translation>Si el clúster está en marcha, sus publicadores deben importar el nuevo certificado antes de que lo despliegue, y hay que volver a introducir las contraseñas que sus servidores han cifrado.</translation>
+    </message>
+    <message>
+        <source>&amp;Create key pair</source>
+        <translation>&amp;Crear par de claves</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
     </message>
 </context>
 <context>
@@ -17793,6 +17945,26 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <source>A new cluster</source>
         <translation>Un clúster nuevo</translation>
     </message>
+    <message>
+        <source>Reloading discards your unsaved changes in this window.</source>
+        <translation>Al recargar se descartan los cambios sin guardar de esta ventana.</translation>
+    </message>
+    <message>
+        <source>&amp;Reload</source>
+        <translation>&amp;Recargar</translation>
+    </message>
+    <message>
+        <source>&amp;Keep my changes</source>
+        <translation>&amp;Conservar mis cambios</translation>
+    </message>
+    <message>
+        <source>Cannot reload the plan</source>
+        <translation>No se puede recargar el plan</translation>
+    </message>
+    <message>
+        <source>Cannot move the plan</source>
+        <translation>No se puede mover el plan</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanIssueList</name>
@@ -17983,6 +18155,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     <message>
         <source>With this product, a pair counts active sessions twice in their chart. One receiver counts right, but has no failover; for that, choose Custom.</source>
         <translation>Con este producto, un par cuenta dos veces las sesiones activas en su gráfico. Un solo receptor cuenta bien, pero no tiene conmutación por error; para eso, elija Personalizado.</translation>
+    </message>
+    <message>
+        <source>Name the new cluster, and then enter the addresses of its nodes. It has the roles, services and tuning of %1, and its own databases and secrets.</source>
+        <translation>Dé un nombre al nuevo clúster e introduzca después las direcciones de sus nodos. Tiene los roles, servicios y ajustes de %1, y sus propias bases de datos y secretos.</translation>
     </message>
 </context>
 <context>
@@ -18730,6 +18906,10 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
         <source>&amp;Quit</source>
         <translation>&amp;Salir</translation>
     </message>
+    <message>
+        <source>New cluster li&amp;ke this one</source>
+        <translation>Nuevo c&amp;lúster como este</translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
@@ -18987,6 +19167,14 @@ Si las bases de datos están en varios servidores, agregue conexiones en «Más 
     <message>
         <source>Stopped at step %1</source>
         <translation>Interrumpido en el paso %1</translation>
+    </message>
+    <message>
+        <source>New cluster like this one</source>
+        <translation>Nuevo clúster como este</translation>
+    </message>
+    <message>
+        <source>New cluster like %1</source>
+        <translation>Nuevo clúster como %1</translation>
     </message>
 </context>
 <context>

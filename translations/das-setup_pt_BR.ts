@@ -3523,22 +3523,6 @@
         <translation>Primeiros passos:</translation>
     </message>
     <message>
-        <source>creates a sample plan to edit</source>
-        <translation>cria um plano de exemplo para editar</translation>
-    </message>
-    <message>
-        <source>lists its issues</source>
-        <translation>lista os problemas dele</translation>
-    </message>
-    <message>
-        <source>tests the connections</source>
-        <translation>testa as conexões</translation>
-    </message>
-    <message>
-        <source>shows every line that will change</source>
-        <translation>mostra cada linha que será alterada</translation>
-    </message>
-    <message>
         <source>The password of the %1 user</source>
         <translation>A senha do usuário do %1</translation>
     </message>
@@ -5853,10 +5837,6 @@
         <translation>Baixados: %1 de %2</translation>
     </message>
     <message>
-        <source>tries it on this computer</source>
-        <translation>experimenta neste computador</translation>
-    </message>
-    <message>
         <source>Commands that set up a cluster:</source>
         <translation>Comandos para configurar um cluster:</translation>
     </message>
@@ -7763,10 +7743,6 @@
     <message>
         <source>The database server refuses the MyISAM tables of a record store</source>
         <translation>O servidor de banco de dados recusa as tabelas MyISAM de um armazenamento de registros</translation>
-    </message>
-    <message>
-        <source>shows whether the cluster works</source>
-        <translation>mostra se o cluster funciona</translation>
     </message>
     <message>
         <source>Renewed the certificate. The key is the same, so Secure Vault keeps working.</source>
@@ -11830,14 +11806,6 @@
         <translation>o servidor não a oferece mais</translation>
     </message>
     <message>
-        <source>creates a zip for each node</source>
-        <translation>cria um zip para cada nó</translation>
-    </message>
-    <message>
-        <source>or deploys over SSH</source>
-        <translation>ou implanta via SSH</translation>
-    </message>
-    <message>
         <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
         <translation>Reinstale o MariaDB Connector/C ou a versão portátil do DAS Setup. Detalhes: %1</translation>
     </message>
@@ -13239,10 +13207,6 @@
         <translation>Ele tem os mesmos padrões de um novo cluster na janela. Substitua os endereços e hosts pelos seus.</translation>
     </message>
     <message>
-        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove %4 from it</source>
-        <translation>Falta %1, e o cluster já tem uma. Pergunte a quem a criou e use --secrets FILE ou %3, ou restaure %2. Se o plano é uma cópia para um novo cluster, remova %4 dele</translation>
-    </message>
-    <message>
         <source>The plan now records which passwords exist. Give your colleagues this version, so that they get no second ones.</source>
         <translation>O plano agora registra quais senhas existem. Dê esta versão aos seus colegas para que não recebam outras.</translation>
     </message>
@@ -14565,6 +14529,150 @@
     <message>
         <source>The copy of the data was not confirmed</source>
         <translation>A cópia dos dados não foi confirmada</translation>
+    </message>
+    <message>
+        <source>Enter your own addresses in that plan.</source>
+        <translation>Informe seus próprios endereços nesse plano.</translation>
+    </message>
+    <message>
+        <source>--like: add --name with the name of the new cluster</source>
+        <translation>--like: adicione --name com o nome do novo cluster</translation>
+    </message>
+    <message>
+        <source>--name: choose another name, because both clusters would have %1</source>
+        <translation>--name: escolha outro nome, porque os dois clusters teriam %1</translation>
+    </message>
+    <message>
+        <source>Enter the ip of each node in the new plan. Its first bundles or deployment create its own passwords and key.</source>
+        <translation>Informe o ip de cada nó no novo plano. Os primeiros bundles ou a primeira implantação criam senhas e chave próprias.</translation>
+    </message>
+    <message>
+        <source>Keeps the product, the roles, the services and the tuning of this plan, for a second cluster that shares no data or secret with it</source>
+        <translation>Mantém o produto, as funções, os serviços e os ajustes deste plano, para um segundo cluster que não compartilha dados nem segredos com ele</translation>
+    </message>
+    <message>
+        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. For a new cluster, make its plan with the option --like of the command sample</source>
+        <translation>Falta %1, e o cluster já tem uma. Pergunte a quem a criou e use --secrets FILE ou %3, ou restaure %2. Para um novo cluster, crie o plano com a opção --like do comando sample</translation>
+    </message>
+    <message>
+        <source>No bundle carries these files, which were added to the unpacked product pack or edited there: %1. Give them to the nodes&apos; administrators yourself.</source>
+        <translation>Nenhum bundle leva estes arquivos, que foram adicionados ao pacote descompactado do produto ou editados nele: %1. Entregue-os você mesmo aos administradores dos nós.</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the database %2 too</source>
+        <translation>Outro cluster, %1, também tem o banco de dados %2</translation>
+    </message>
+    <message>
+        <source>Each cluster would read and change the data of the other.</source>
+        <translation>Cada cluster leria e alteraria os dados do outro.</translation>
+    </message>
+    <message>
+        <source>Enter another name for this database</source>
+        <translation>Informe outro nome para este banco de dados</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the user database %2 too</source>
+        <translation>Outro cluster, %1, também tem o banco de dados de usuários %2</translation>
+    </message>
+    <message>
+        <source>Both clusters have the same users, and the administrator password of the one that starts first.</source>
+        <translation>Os dois clusters têm os mesmos usuários, e a senha de administrador daquele que iniciar primeiro.</translation>
+    </message>
+    <message>
+        <source>Unless you intend that, enter another name for this database</source>
+        <translation>Se não for essa a intenção, informe outro nome para este banco de dados</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the HBase of %2 too</source>
+        <translation>Outro cluster, %1, também tem o HBase de %2</translation>
+    </message>
+    <message>
+        <source>The names of the tables are fixed, so the events of both clusters would mix.</source>
+        <translation>Os nomes das tabelas são fixos, por isso os eventos dos dois clusters se misturariam.</translation>
+    </message>
+    <message>
+        <source>Enter another HBase, or store the events in a database</source>
+        <translation>Informe outro HBase, ou armazene os eventos em um banco de dados</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the file system %2 too</source>
+        <translation>Outro cluster, %1, também tem o sistema de arquivos %2</translation>
+    </message>
+    <message>
+        <source>Both clusters would write their search index into the same folder.</source>
+        <translation>Os dois clusters gravariam o índice de pesquisa na mesma pasta.</translation>
+    </message>
+    <message>
+        <source>Enter another HDFS, or store the events in a database</source>
+        <translation>Informe outro HDFS, ou armazene os eventos em um banco de dados</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the Subversion folder %2 too</source>
+        <translation>Outro cluster, %1, também tem a pasta do Subversion %2</translation>
+    </message>
+    <message>
+        <source>Each cluster would run the artifacts of the other.</source>
+        <translation>Cada cluster executaria os artefatos do outro.</translation>
+    </message>
+    <message>
+        <source>Enter another folder of the repository</source>
+        <translation>Informe outra pasta do repositório</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the domain %2 too</source>
+        <translation>Outro cluster, %1, também tem o domínio %2</translation>
+    </message>
+    <message>
+        <source>The nodes and the bundles of the two clusters could be taken for each other.</source>
+        <translation>Os nós e os bundles dos dois clusters poderiam ser confundidos.</translation>
+    </message>
+    <message>
+        <source>Enter another cluster domain</source>
+        <translation>Informe outro domínio do cluster</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the keystore %2 too</source>
+        <translation>Outro cluster, %1, também tem o keystore %2</translation>
+    </message>
+    <message>
+        <source>Whoever has a node of one cluster could impersonate the other.</source>
+        <translation>Quem tiver um nó de um cluster poderia se passar pelo outro.</translation>
+    </message>
+    <message>
+        <source>Click New key pair on the Security page, or set security/keystore to &quot;new&quot;</source>
+        <translation>Clique em Novo par de chaves na página Segurança, ou defina security/keystore como &quot;new&quot;</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the folder %2 too</source>
+        <translation>Outro cluster, %1, também tem a pasta %2</translation>
+    </message>
+    <message>
+        <source>A deployment would replace that node of the other cluster.</source>
+        <translation>Uma implantação substituiria esse nó do outro cluster.</translation>
+    </message>
+    <message>
+        <source>Enter another address or another folder</source>
+        <translation>Informe outro endereço ou outra pasta</translation>
+    </message>
+    <message>
+        <source>The other plan is %1.</source>
+        <translation>O outro plano é %1.</translation>
+    </message>
+    <message>
+        <source>One HBase cannot keep the events of two clusters apart. Enter another HBase as the event store, or store the events in a database.</source>
+        <translation>Um único HBase não consegue separar os eventos de dois clusters. Informe outro HBase como armazenamento, ou armazene os eventos em um banco de dados.</translation>
+    </message>
+    <message>
+        <source>The plan is saved in its new place. Delete this file yourself, because it could not be removed: %1</source>
+        <translation>O plano está salvo no novo local. Exclua você mesmo este arquivo, pois não foi possível removê-lo: %1</translation>
+    </message>
+    <message>
+        <source>The cluster of %1 has this keystore too, so it was not changed</source>
+        <translation>O cluster de %1 também tem este keystore, por isso ele não foi alterado</translation>
+    </message>
+    <message>
+        <source>If this plan is a copy for a new cluster, delete it instead, because it also keeps the other one&apos;s passwords. Then click New cluster like this one, or use the option --like of the command sample</source>
+        <translation>Se este plano é uma cópia para um novo cluster, exclua-o, pois ele também mantém as senhas do outro. Depois clique em Novo cluster como este, ou use a opção --like do comando sample</translation>
     </message>
 </context>
 <context>
@@ -15989,6 +16097,26 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>If something has failed, send the newest log in this folder:</source>
         <translation>Se algo falhou, envie o log mais recente desta pasta:</translation>
     </message>
+    <message>
+        <source>Move %1 to another file?</source>
+        <translation>Mover %1 para outro arquivo?</translation>
+    </message>
+    <message>
+        <source>It stays the same cluster, and takes its passwords along. The old file is removed, and its keystore and bundles stay where they are. A second cluster needs its own databases and secrets.</source>
+        <translation>Ele continua sendo o mesmo cluster, e leva suas senhas. O arquivo antigo é removido, e o keystore e os bundles ficam onde estão. Um segundo cluster precisa de bancos de dados e segredos próprios.</translation>
+    </message>
+    <message>
+        <source>&amp;Move...</source>
+        <translation>&amp;Mover...</translation>
+    </message>
+    <message>
+        <source>&amp;New cluster like this one</source>
+        <translation>&amp;Novo cluster como este</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
+    </message>
 </context>
 <context>
     <name>das::DiffView</name>
@@ -16739,6 +16867,30 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Its certificate has not been read</source>
         <translation>O certificado dele não foi lido</translation>
+    </message>
+    <message>
+        <source>New key pair...</source>
+        <translation>Novo par de chaves...</translation>
+    </message>
+    <message>
+        <source>Creates another key pair in new files. The present keystore is not changed.</source>
+        <translation>Cria outro par de chaves em novos arquivos. O keystore atual não é alterado.</translation>
+    </message>
+    <message>
+        <source>Create a new key pair?</source>
+        <translation>Criar um novo par de chaves?</translation>
+    </message>
+    <message>
+        <source>If the cluster runs, its publishers must import the new certificate before you deploy it, and the passwords that its servers have encrypted must be entered again.</source>
+        <translation>Se o cluster estiver em execução, os publicadores devem importar o novo certificado antes da implantação, e as senhas que os servidores criptografaram devem ser informadas de novo.</translation>
+    </message>
+    <message>
+        <source>&amp;Create key pair</source>
+        <translation>&amp;Criar par de chaves</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Cancelar</translation>
     </message>
 </context>
 <context>
@@ -17793,6 +17945,26 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>A new cluster</source>
         <translation>Um novo cluster</translation>
     </message>
+    <message>
+        <source>Reloading discards your unsaved changes in this window.</source>
+        <translation>Recarregar descarta as alterações não salvas nesta janela.</translation>
+    </message>
+    <message>
+        <source>&amp;Reload</source>
+        <translation>&amp;Recarregar</translation>
+    </message>
+    <message>
+        <source>&amp;Keep my changes</source>
+        <translation>&amp;Manter minhas alterações</translation>
+    </message>
+    <message>
+        <source>Cannot reload the plan</source>
+        <translation>Não é possível recarregar o plano</translation>
+    </message>
+    <message>
+        <source>Cannot move the plan</source>
+        <translation>Não é possível mover o plano</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanIssueList</name>
@@ -17983,6 +18155,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>With this product, a pair counts active sessions twice in their chart. One receiver counts right, but has no failover; for that, choose Custom.</source>
         <translation>Com este produto, um par conta as sessões ativas duas vezes no gráfico. Um só receptor conta certo, mas não tem failover; para isso, escolha Personalizado.</translation>
+    </message>
+    <message>
+        <source>Name the new cluster, and then enter the addresses of its nodes. It has the roles, services and tuning of %1, and its own databases and secrets.</source>
+        <translation>Dê um nome ao novo cluster e informe os endereços dos nós. Ele tem as funções, os serviços e os ajustes de %1, e bancos de dados e segredos próprios.</translation>
     </message>
 </context>
 <context>
@@ -18730,6 +18906,10 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
         <source>&amp;Quit</source>
         <translation>S&amp;air</translation>
     </message>
+    <message>
+        <source>New cluster li&amp;ke this one</source>
+        <translation>Novo cluster co&amp;mo este</translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
@@ -18987,6 +19167,14 @@ Se os bancos de dados estiverem em vários servidores, adicione conexões em &qu
     <message>
         <source>Stopped at step %1</source>
         <translation>Interrompido na etapa %1</translation>
+    </message>
+    <message>
+        <source>New cluster like this one</source>
+        <translation>Novo cluster como este</translation>
+    </message>
+    <message>
+        <source>New cluster like %1</source>
+        <translation>Novo cluster como %1</translation>
     </message>
 </context>
 <context>

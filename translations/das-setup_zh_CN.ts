@@ -3522,22 +3522,6 @@
         <translation>入门：</translation>
     </message>
     <message>
-        <source>creates a sample plan to edit</source>
-        <translation>创建可供编辑的示例方案</translation>
-    </message>
-    <message>
-        <source>lists its issues</source>
-        <translation>列出其中的问题</translation>
-    </message>
-    <message>
-        <source>tests the connections</source>
-        <translation>测试连接</translation>
-    </message>
-    <message>
-        <source>shows every line that will change</source>
-        <translation>显示将更改的每一行</translation>
-    </message>
-    <message>
         <source>The password of the %1 user</source>
         <translation>%1 用户的密码</translation>
     </message>
@@ -5846,10 +5830,6 @@
         <translation>已下载 %1 个，共 %2 个</translation>
     </message>
     <message>
-        <source>tries it on this computer</source>
-        <translation>在本机上试用</translation>
-    </message>
-    <message>
         <source>Commands that set up a cluster:</source>
         <translation>用于搭建集群的命令：</translation>
     </message>
@@ -7747,10 +7727,6 @@
     <message>
         <source>The database server refuses the MyISAM tables of a record store</source>
         <translation>数据库服务器不接受记录存储的 MyISAM 表</translation>
-    </message>
-    <message>
-        <source>shows whether the cluster works</source>
-        <translation>显示集群是否正常工作</translation>
     </message>
     <message>
         <source>Renewed the certificate. The key is the same, so Secure Vault keeps working.</source>
@@ -11784,14 +11760,6 @@
         <translation>服务器已不再提供它</translation>
     </message>
     <message>
-        <source>creates a zip for each node</source>
-        <translation>为每个节点创建一个 zip</translation>
-    </message>
-    <message>
-        <source>or deploys over SSH</source>
-        <translation>或通过 SSH 部署</translation>
-    </message>
-    <message>
         <source>Reinstall MariaDB Connector/C, or the portable archive of DAS Setup. Details: %1</source>
         <translation>请重新安装 MariaDB Connector/C 或 DAS Setup 便携版。详细信息：%1</translation>
     </message>
@@ -13191,10 +13159,6 @@
         <translation>其默认值与窗口中的新集群相同。请将其中的地址和主机替换为您自己的。</translation>
     </message>
     <message>
-        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. If the plan is a copy for a new cluster, remove %4 from it</source>
-        <translation>缺少 %1，而集群已经有一个。请询问创建者，并使用 --secrets FILE 或 %3，或者恢复 %2。如果该方案是用于新集群的副本，请从中删除 %4</translation>
-    </message>
-    <message>
         <source>The plan now records which passwords exist. Give your colleagues this version, so that they get no second ones.</source>
         <translation>方案现已记录哪些密码已存在。请把此版本交给同事，以免他们得到另一套密码。</translation>
     </message>
@@ -14513,6 +14477,150 @@
     <message>
         <source>The copy of the data was not confirmed</source>
         <translation>数据复制未得到确认</translation>
+    </message>
+    <message>
+        <source>Enter your own addresses in that plan.</source>
+        <translation>请在该方案中填入您自己的地址。</translation>
+    </message>
+    <message>
+        <source>--like: add --name with the name of the new cluster</source>
+        <translation>--like：请添加 --name 并给出新集群的名称</translation>
+    </message>
+    <message>
+        <source>--name: choose another name, because both clusters would have %1</source>
+        <translation>--name：请选择其他名称，否则两个集群都会使用 %1</translation>
+    </message>
+    <message>
+        <source>Enter the ip of each node in the new plan. Its first bundles or deployment create its own passwords and key.</source>
+        <translation>请在新方案中填入每个节点的 ip。首次生成节点包或部署时会创建它自己的密码和密钥。</translation>
+    </message>
+    <message>
+        <source>Keeps the product, the roles, the services and the tuning of this plan, for a second cluster that shares no data or secret with it</source>
+        <translation>沿用此方案的产品、角色、服务和调优设置，用于不与其共享任何数据或机密的第二个集群</translation>
+    </message>
+    <message>
+        <source>%1 is missing, and the cluster has one already. Ask whoever has created it, and use --secrets FILE or %3, or restore %2. For a new cluster, make its plan with the option --like of the command sample</source>
+        <translation>缺少 %1，而集群已经有一个。请询问创建者，并使用 --secrets FILE 或 %3，或者恢复 %2。如果是新集群，请用 sample 命令的 --like 选项生成其方案</translation>
+    </message>
+    <message>
+        <source>No bundle carries these files, which were added to the unpacked product pack or edited there: %1. Give them to the nodes&apos; administrators yourself.</source>
+        <translation>这些文件是在解压后的产品包中添加或编辑的，任何节点包都不包含它们：%1。请自行交给各节点的管理员。</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the database %2 too</source>
+        <translation>另一个集群 %1 也使用数据库 %2</translation>
+    </message>
+    <message>
+        <source>Each cluster would read and change the data of the other.</source>
+        <translation>两个集群会互相读取和修改对方的数据。</translation>
+    </message>
+    <message>
+        <source>Enter another name for this database</source>
+        <translation>请为此数据库输入其他名称</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the user database %2 too</source>
+        <translation>另一个集群 %1 也使用用户数据库 %2</translation>
+    </message>
+    <message>
+        <source>Both clusters have the same users, and the administrator password of the one that starts first.</source>
+        <translation>两个集群的用户相同，管理员密码以先启动的集群为准。</translation>
+    </message>
+    <message>
+        <source>Unless you intend that, enter another name for this database</source>
+        <translation>如非有意为之，请为此数据库输入其他名称</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the HBase of %2 too</source>
+        <translation>另一个集群 %1 也使用 %2 的 HBase</translation>
+    </message>
+    <message>
+        <source>The names of the tables are fixed, so the events of both clusters would mix.</source>
+        <translation>表名是固定的，因此两个集群的事件会混在一起。</translation>
+    </message>
+    <message>
+        <source>Enter another HBase, or store the events in a database</source>
+        <translation>请输入其他 HBase，或将事件存储在数据库中</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the file system %2 too</source>
+        <translation>另一个集群 %1 也使用文件系统 %2</translation>
+    </message>
+    <message>
+        <source>Both clusters would write their search index into the same folder.</source>
+        <translation>两个集群会把搜索索引写入同一个文件夹。</translation>
+    </message>
+    <message>
+        <source>Enter another HDFS, or store the events in a database</source>
+        <translation>请输入其他 HDFS，或将事件存储在数据库中</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the Subversion folder %2 too</source>
+        <translation>另一个集群 %1 也使用 Subversion 文件夹 %2</translation>
+    </message>
+    <message>
+        <source>Each cluster would run the artifacts of the other.</source>
+        <translation>两个集群会互相运行对方的构件。</translation>
+    </message>
+    <message>
+        <source>Enter another folder of the repository</source>
+        <translation>请输入仓库中的其他文件夹</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the domain %2 too</source>
+        <translation>另一个集群 %1 也使用域 %2</translation>
+    </message>
+    <message>
+        <source>The nodes and the bundles of the two clusters could be taken for each other.</source>
+        <translation>两个集群的节点和节点包可能被混淆。</translation>
+    </message>
+    <message>
+        <source>Enter another cluster domain</source>
+        <translation>请输入其他集群域</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the keystore %2 too</source>
+        <translation>另一个集群 %1 也使用密钥库 %2</translation>
+    </message>
+    <message>
+        <source>Whoever has a node of one cluster could impersonate the other.</source>
+        <translation>持有其中一个集群节点的人可以冒充另一个集群。</translation>
+    </message>
+    <message>
+        <source>Click New key pair on the Security page, or set security/keystore to &quot;new&quot;</source>
+        <translation>请在“安全”页面点击“新建密钥对”，或将 security/keystore 设为 &quot;new&quot;</translation>
+    </message>
+    <message>
+        <source>Another cluster, %1, has the folder %2 too</source>
+        <translation>另一个集群 %1 也使用文件夹 %2</translation>
+    </message>
+    <message>
+        <source>A deployment would replace that node of the other cluster.</source>
+        <translation>部署会替换另一个集群的该节点。</translation>
+    </message>
+    <message>
+        <source>Enter another address or another folder</source>
+        <translation>请输入其他地址或其他文件夹</translation>
+    </message>
+    <message>
+        <source>The other plan is %1.</source>
+        <translation>另一个方案是 %1。</translation>
+    </message>
+    <message>
+        <source>One HBase cannot keep the events of two clusters apart. Enter another HBase as the event store, or store the events in a database.</source>
+        <translation>一个 HBase 无法区分两个集群的事件。请输入其他 HBase 作为事件存储，或将事件存储在数据库中。</translation>
+    </message>
+    <message>
+        <source>The plan is saved in its new place. Delete this file yourself, because it could not be removed: %1</source>
+        <translation>方案已保存到新位置。此文件无法删除，请自行删除：%1</translation>
+    </message>
+    <message>
+        <source>The cluster of %1 has this keystore too, so it was not changed</source>
+        <translation>%1 的集群也使用此密钥库，因此未作更改</translation>
+    </message>
+    <message>
+        <source>If this plan is a copy for a new cluster, delete it instead, because it also keeps the other one&apos;s passwords. Then click New cluster like this one, or use the option --like of the command sample</source>
+        <translation>如果此方案是用于新集群的副本，请改为删除它，因为它还会沿用另一个集群的密码。然后点击“新建类似集群”，或使用 sample 命令的 --like 选项</translation>
     </message>
 </context>
 <context>
@@ -15914,6 +16022,26 @@ If the databases are on several servers, add connections under &quot;More option
         <source>If something has failed, send the newest log in this folder:</source>
         <translation>如果出现故障，请发送此文件夹中最新的日志：</translation>
     </message>
+    <message>
+        <source>Move %1 to another file?</source>
+        <translation>将 %1 移动到其他文件？</translation>
+    </message>
+    <message>
+        <source>It stays the same cluster, and takes its passwords along. The old file is removed, and its keystore and bundles stay where they are. A second cluster needs its own databases and secrets.</source>
+        <translation>它仍是同一个集群，密码会随之移动。旧文件将被删除，密钥库和节点包保留在原处。第二个集群需要自己的数据库和机密。</translation>
+    </message>
+    <message>
+        <source>&amp;Move...</source>
+        <translation>移动(&amp;M)...</translation>
+    </message>
+    <message>
+        <source>&amp;New cluster like this one</source>
+        <translation>新建类似集群(&amp;N)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
+    </message>
 </context>
 <context>
     <name>das::DiffView</name>
@@ -16656,6 +16784,30 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Its certificate has not been read</source>
         <translation>尚未读取其证书</translation>
+    </message>
+    <message>
+        <source>New key pair...</source>
+        <translation>新建密钥对...</translation>
+    </message>
+    <message>
+        <source>Creates another key pair in new files. The present keystore is not changed.</source>
+        <translation>在新文件中创建另一个密钥对。现有密钥库不会更改。</translation>
+    </message>
+    <message>
+        <source>Create a new key pair?</source>
+        <translation>创建新的密钥对？</translation>
+    </message>
+    <message>
+        <source>If the cluster runs, its publishers must import the new certificate before you deploy it, and the passwords that its servers have encrypted must be entered again.</source>
+        <translation>如果集群正在运行，其发布端必须在部署前导入新证书，并且必须重新输入其服务器已加密的密码。</translation>
+    </message>
+    <message>
+        <source>&amp;Create key pair</source>
+        <translation>创建密钥对(&amp;C)</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
     </message>
 </context>
 <context>
@@ -17684,6 +17836,26 @@ If the databases are on several servers, add connections under &quot;More option
         <source>A new cluster</source>
         <translation>一个新集群</translation>
     </message>
+    <message>
+        <source>Reloading discards your unsaved changes in this window.</source>
+        <translation>重新加载会丢弃此窗口中未保存的更改。</translation>
+    </message>
+    <message>
+        <source>&amp;Reload</source>
+        <translation>重新加载(&amp;R)</translation>
+    </message>
+    <message>
+        <source>&amp;Keep my changes</source>
+        <translation>保留我的更改(&amp;K)</translation>
+    </message>
+    <message>
+        <source>Cannot reload the plan</source>
+        <translation>无法重新加载方案</translation>
+    </message>
+    <message>
+        <source>Cannot move the plan</source>
+        <translation>无法移动方案</translation>
+    </message>
 </context>
 <context>
     <name>das::PlanIssueList</name>
@@ -17873,6 +18045,10 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>With this product, a pair counts active sessions twice in their chart. One receiver counts right, but has no failover; for that, choose Custom.</source>
         <translation>使用此产品时，双节点会在图表中把活动会话计算两次。单个接收器计数正确，但没有故障转移；如需如此，请选择“自定义”。</translation>
+    </message>
+    <message>
+        <source>Name the new cluster, and then enter the addresses of its nodes. It has the roles, services and tuning of %1, and its own databases and secrets.</source>
+        <translation>请为新集群命名，然后输入其节点的地址。它沿用 %1 的角色、服务和调优设置，并拥有自己的数据库和机密。</translation>
     </message>
 </context>
 <context>
@@ -18608,6 +18784,10 @@ If the databases are on several servers, add connections under &quot;More option
         <source>&amp;Quit</source>
         <translation>退出(&amp;Q)</translation>
     </message>
+    <message>
+        <source>New cluster li&amp;ke this one</source>
+        <translation>新建类似集群(&amp;K)</translation>
+    </message>
 </context>
 <context>
     <name>das::SidePanel</name>
@@ -18859,6 +19039,14 @@ If the databases are on several servers, add connections under &quot;More option
     <message>
         <source>Stopped at step %1</source>
         <translation>停在第 %1 步</translation>
+    </message>
+    <message>
+        <source>New cluster like this one</source>
+        <translation>新建类似集群</translation>
+    </message>
+    <message>
+        <source>New cluster like %1</source>
+        <translation>新建与 %1 类似的集群</translation>
     </message>
 </context>
 <context>
