@@ -35,7 +35,8 @@ foreach(program das-setup das-setup-wizard)
     install(FILES ${DAS_DOCS_DIR}/${program}.fish DESTINATION share/fish/vendor_completions.d COMPONENT ${program})
 endforeach()
 
-install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/guide DESTINATION share/doc/das-setup COMPONENT das-setup)
+install(DIRECTORY ${PROJECT_SOURCE_DIR}/resources/guide ${PROJECT_SOURCE_DIR}/resources/facts
+        DESTINATION share/doc/das-setup COMPONENT das-setup)
 
 install(FILES ${desktop}/das-setup-wizard.desktop DESTINATION share/applications COMPONENT das-setup-wizard)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/${metainfo} DESTINATION share/metainfo COMPONENT das-setup-wizard)

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Lints the packages in build/release/packages, their programs, their desktop files, man pages and completions. It also
-# runs the programs with the C++ libraries of this Debian release.
+# Lints the packages in build/release/packages, their programs, their manual, desktop files, man pages and completions.
+# It also runs the programs with the C++ libraries of this Debian release.
 # Usage: sh packaging/checkpackage.sh
 set -eu
 cd "$(dirname "$0")/.."
@@ -33,6 +33,7 @@ trap 'rm -r "$folder"' EXIT
 for package in build/release/packages/*.deb; do
     dpkg-deb --extract "$package" "$folder"
 done
+python3 packaging/checklinks.py "$folder/usr/share/doc/das-setup"
 architecture=$(dpkg --print-architecture)
 ln -s "$(dpkg -L "libstdc++6:$architecture" | grep '/libstdc++\.so\.6\.[0-9.]*$')" "$folder/libstdc++.so.6"
 ln -s "$(dpkg -L "libgcc-s1:$architecture" | grep '/libgcc_s\.so\.1$')" "$folder/libgcc_s.so.1"

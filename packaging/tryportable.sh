@@ -15,6 +15,10 @@ trap 'kill $!; rm -rf "$folder"' EXIT
 read -r display <"$folder/display"
 ln "/tmp/.X11-unix/X$display" "$folder/x-socket"
 
+mkdir "$folder/unpacked"
+tar -xzf build/portable/packages/*.tar.gz -C "$folder/unpacked" --strip-components=1 --wildcards '*/share/doc'
+python3 packaging/checklinks.py "$folder/unpacked/share/doc"
+
 cp -R build/portable/packages/*.tar.gz packaging/clean/* tests/hosts "$folder"
 sh packaging/cleandebian.sh bullseye "$folder" sh portable.sh
 sh packaging/cleandebian.sh bullseye "$folder" sh -c 'sh ssh.sh das-setup-*.tar.gz'
