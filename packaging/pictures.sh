@@ -13,7 +13,8 @@ import sys
 from PIL import Image
 
 screenshots, folder = sys.argv[1:]
-PAGE_BY_PICTURE = {'start': 'start', 'nodes': 'nodes', 'event-store': 'event-store', 'topology': 'review', 'cluster': 'cluster'}
+PAGE_BY_PICTURE = {'start': 'start', 'nodes': 'nodes', 'event-store': 'event-store', 'topology': 'review', 'network': 'network',
+                   'cluster': 'cluster'}
 SECONDS_BY_FRAME = {'product': 3, 'nodes': 3, 'databases': 3, 'event-store': 3, 'deployment-synchronizer': 3, 'security': 3,
                     'review': 5, 'files': 3, 'bundles': 6}
 

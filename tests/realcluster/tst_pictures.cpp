@@ -148,6 +148,11 @@ private:
         takePicture(u"review"_s);
         QCOMPARE(errorAndWarningCountText(countIssues(driver().session().issues().all())),
                  QString());
+        driver().showTab(ReviewTab::Network);
+        const QSize size = driver().wizard().size();
+        driver().wizard().resize(size + QSize(120, 200)); // The whole network is to be seen.
+        takePicture(u"network"_s);
+        driver().wizard().resize(size);
         driver().showTab(ReviewTab::Files);
         takePicture(u"files"_s);
         driver().next();
