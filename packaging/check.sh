@@ -19,7 +19,7 @@ servers() {
     sh tests/realservers/run.sh build/release/app/das-setup
 }
 
-# Deploys a pair of real servers with the commands of the README, and checks that it stores an event.
+# Deploys a pair of real servers with the commands of the page "Deploy over SSH", and checks that it stores an event.
 cluster() { sh tests/realcluster/run.sh build/release/app/das-setup readme; }
 
 # Builds the Java helper while JAVA_HOME is a JDK 8, as it is for most users. The step "cluster" has downloaded that JDK.

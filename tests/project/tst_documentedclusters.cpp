@@ -114,7 +114,7 @@ struct Site {
 
 } // namespace
 
-/// Runs the commands of the README's first cluster and of both walk-throughs, as the text has
+/// Runs the commands of the README's first cluster and of the walk-through, as the text has
 /// them. MariaDB, its driver, Subversion and ZooKeeper are real. The product pack, the servers,
 /// HBase and HDFS are stand-ins, so the commands that send the first event are left out.
 class TestDocumentedClusters : public QObject {
@@ -353,8 +353,18 @@ private slots:
                                 << 7;
         if (!test::isExhaustiveRun())
             return;
-        QTest::newRow("seven nodes") << readDocument(u"resources/guide/seven-nodes.md"_s) << 7;
-        QTest::newRow("pair") << readDocument(u"resources/guide/pair.md"_s) << 2;
+        QString walkThrough = readDocument(u"resources/guide/first-cluster.md"_s)
+                                  .section(u"\n## Store the first event"_s, 0, 0);
+        QTest::newRow("seven nodes") << walkThrough << 7;
+        const QString optionsOfPair =
+            allCaptures(walkThrough, u"For the pair, pass `([^`]*)`"_s).value(0);
+        QTest::newRow("pair") << walkThrough
+                                     .replace(
+                                         u"--product wso2das-3.0.0 --pattern fully-distributed"_s,
+                                         optionsOfPair)
+                                     .replace(u"wso2das-3.0.0"_s, u"wso2ei-6.1.1"_s)
+                                     .replace(u"receiver1.zip"_s, u"node1.zip"_s)
+                              << 2;
     }
 
     void commands_lead_to_a_running_cluster()

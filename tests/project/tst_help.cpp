@@ -1,6 +1,7 @@
 #include "cli/frame/help.h"
 #include "cli/operate/commands.h"
 #include "support/clirun.h"
+#include "support/documents.h"
 #include "support/programdocs.h"
 #include "support/stock.h"
 #include "support/testmain.h"
@@ -110,6 +111,7 @@ private slots:
     void every_command_has_help();
     void every_help_text_is_translatable();
     void main_help_lists_commands_variables_and_exit_codes();
+    void first_steps_are_those_of_the_readme();
     void commands_that_set_up_a_cluster_are_listed_first();
     void help_is_printed_without_arguments_and_for_the_word_help();
     void usage_error_is_explained_data();
@@ -171,6 +173,16 @@ void TestHelp::main_help_lists_commands_variables_and_exit_codes()
          {"DAS_SETUP_MYSQL_PASSWORD", "DAS_SETUP_SVN_PASSWORD", "--secrets", "--version",
           "man das-setup", "  0  ", "  1  ", "  2  ", "  3  "})
         QVERIFY2(run.out.contains(expectedText), expectedText);
+}
+
+void TestHelp::first_steps_are_those_of_the_readme()
+{
+    const QStringList steps =
+        test::allCaptures(test::readDocument(u"README.md"_s), u"^(das-setup .*)$"_s);
+    QVERIFY(steps.size() > 3);
+    QCOMPARE(test::allCaptures(QString::fromUtf8(runCliCommand({u"--help"_s}).out),
+                               u"^  (das-setup .*)$"_s),
+             steps);
 }
 
 void TestHelp::commands_that_set_up_a_cluster_are_listed_first()

@@ -1,4 +1,4 @@
-"""Runs the commands of the section "Operate it over SSH" of the project's README, exactly as they are written."""
+"""Runs the commands of the manual's page "Deploy over SSH", exactly as they are written."""
 import json
 import os
 import pty
@@ -12,7 +12,7 @@ from cluster import Cluster, Outcome
 from hosts import GATEWAY, Host
 from ports import expect_no_open_server
 
-README = Path(__file__).parents[2] / 'README.md'
+PAGE = Path(__file__).parents[2] / 'resources/guide/ssh.md'
 SSH_USER = 'admin'
 OWNER = 'wso2'
 # The SSH server sets the options that make Java start faster, and sudo must pass them on.
@@ -37,7 +37,7 @@ class ReadmePair(Cluster):
         self.plan_file = folder / 'orders.dasplan'
 
     def follow_readme(self):
-        section = README.read_text().partition('## Operate it over SSH')[2].partition('\n## ')[0]
+        section = PAGE.read_text().partition('## On the command line')[2].partition('\n## ')[0]
         commands = re.findall('(?m)^das-setup .*', section)
         for command in commands:
             outcome = self.type_command(command)
@@ -58,7 +58,7 @@ class ReadmePair(Cluster):
         expect_no_open_server(self)
 
     def enter_own_values(self, plan):
-        """Changes only the values that the README names."""
+        """Changes only the values that the page names."""
         plan['source'] = str(self.pack)
         plan['connections']['main'].update(host=GATEWAY, user='das')
         for node, host in zip(plan['nodes'], self.hosts.values()):

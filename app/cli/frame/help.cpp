@@ -59,15 +59,12 @@ QString exampleSection(const QStringList &examples)
 
 QList<HelpRow> gettingStartedRows()
 {
-    return {
-        {u"das-setup sandbox trial"_s, Text::tr("tries it on this computer")},
-        {u"das-setup sample > orders.dasplan"_s, Text::tr("creates a sample plan to edit")},
-        {u"das-setup check orders.dasplan"_s, Text::tr("lists its issues")},
-        {u"das-setup test orders.dasplan"_s, Text::tr("tests the connections")},
-        {u"das-setup diff orders.dasplan"_s, Text::tr("shows every line that will change")},
-        {u"das-setup bundle orders.dasplan --out zips"_s, Text::tr("creates a zip for each node")},
-        {u"das-setup deploy orders.dasplan"_s, Text::tr("or deploys over SSH")},
-        {u"das-setup status orders.dasplan"_s, Text::tr("shows whether the cluster works")}};
+    return {{u"das-setup sample --product wso2das-3.0.0 --name orders > orders.dasplan"_s, {}},
+            {u"# "_s + Text::tr("Enter your own addresses in that plan."), {}},
+            {u"das-setup check orders.dasplan"_s, {}},
+            {u"das-setup databases orders.dasplan --create --tables"_s, {}},
+            {u"das-setup test orders.dasplan --fetch-jars --save"_s, {}},
+            {u"das-setup bundle orders.dasplan --out bundles"_s, {}}};
 }
 
 QList<HelpRow> environmentVariableRows()
