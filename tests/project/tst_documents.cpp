@@ -127,7 +127,10 @@ private slots:
         int count = 0;
         for (const QString &path :
              {u"CONTRIBUTING.md"_s, u"model/README.md"_s, u"wizard/README.md"_s,
-              u"resources/README.md"_s, u"tests/README.md"_s}) {
+              u"resources/README.md"_s, u"tests/README.md"_s, u"packaging/README.md"_s,
+              u"translations/README.md"_s, u"resources/profiles/README.md"_s,
+              u"model/base/plan/README.md"_s, u"model/setup/rules/README.md"_s,
+              u"model/setup/services/README.md"_s, u"model/operate/README.md"_s}) {
             const QDir documentFolder(repositoryRoot.filePath(QFileInfo(path).path()));
             for (const QString &name :
                  allCaptures(textWithoutCode(path),
@@ -217,7 +220,7 @@ private slots:
 
     void every_product_is_listed()
     {
-        const QString page = readDocument(u"resources/guide/supported.md"_s);
+        const QString page = readDocument(u"resources/guide/limits.md"_s);
         for (const ProductProfile &profile : builtInProfiles())
             QVERIFY2(page.contains(u'`' + profile.id + u'`'), qPrintable(profile.id));
     }

@@ -288,7 +288,7 @@ private slots:
         QVERIFY_OK(saveOutputs(leftOutput, differences.isEmpty() ? Outputs() : *outputs));
         QVERIFY2(differences.isEmpty(),
                  qPrintable(u"These outputs are not as recorded:\n  %1\nThe output is in %2. See "
-                            "\"Recorded outputs\" in CONTRIBUTING.md."_s.arg(
+                            "\"Recorded outputs\" in tests/README.md."_s.arg(
                                 differences.join(u"\n  "_s), leftOutput)));
     }
 
