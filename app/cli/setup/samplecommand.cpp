@@ -87,8 +87,7 @@ Result<ClusterPlan> createCopy(const DeploymentInput &original, const CommandCon
         plan.source.clear();
     }
     // The new plan usually goes into the current folder, where a relative path keeps its meaning.
-    if (!plan.source.isEmpty() &&
-        resolvePlanPath(original.plan.source, u"new.dasplan"_s) == plan.source)
+    if (!plan.source.isEmpty() && resolvePlanPath(original.plan.source, u"plan"_s) == plan.source)
         plan.source = original.plan.source;
     if (plan.source.isEmpty())
         plan.source = plan.product + u".zip"_s;
