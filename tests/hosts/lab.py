@@ -189,6 +189,7 @@ class Lab:
         self._create_ssh_key()
         self._start_services()
         run(self.program, 'sample', '--out', work / 'plan', env=self.environment)
+        (work / 'plan/sample.dasplan').rename(work / 'plan/sample.json')  # As a plan, it would be another cluster with the same domain.
 
     def _create_etc_template(self):
         """Creates the files that each host copies into its /etc, including the users "admin" and "wso2"."""
@@ -243,7 +244,7 @@ class Lab:
         driver = folder / 'mysql-connector-java-5.1.49.jar'
         with zipfile.ZipFile(driver, 'w') as jar:
             jar.writestr(zipfile.ZipInfo('content'), 'driver')
-        plan = json.loads((folder / 'sample.dasplan').read_text())
+        plan = json.loads((folder / 'sample.json').read_text())
         plan['nodes'] = [dict(id=host.name, ip=host.address, home='/opt/das', port=4000, portOffset=0, database=f'das{host.name}',
                               roles=['receiver', 'indexer', 'analyzer', 'dashboard'] if index < 2 else ['indexer'],
                               hostName=f'{host.name}.example', managementHostName=f'mgt.{host.name}.example')
