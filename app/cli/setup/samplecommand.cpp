@@ -151,7 +151,7 @@ void runSample(CommandContext &context)
     if (const QString clusterName = context.text(u"--name"_s); !clusterName.isEmpty())
         nameNewCluster(plan, clusterName);
     if (const QStringList paths = context.optionValues(u"--hadoop"_s); !paths.isEmpty()) {
-        plan.hosts.clear(); // They are those of the example's Hadoop.
+        plan.hosts.clear(); // The sample's host names belong to its own Hadoop.
         if (const Result<> used = useHadoopFiles(plan, paths, context); !used)
             return context.reportError(ExitUsage, used.error());
     }

@@ -34,7 +34,7 @@ Result<ConfigDocument> readDocument(const PackSource &pack, const QString &path,
         {{QByteArray::number(int(kind)), (*file)->bytes}},
         [&](const ByteArrays & /*key*/) { return parseDocument((*file)->bytes, name, kind); });
     if (document)
-        document->file = name; // The same bytes may have been read in another folder.
+        document->file = name; // A cached document can have the path of another folder.
     return document;
 }
 

@@ -23,8 +23,8 @@ struct Claim {
 
     Kind kind = Kind::Database;
     QString planKey;
-    QString name; ///< What the user knows it by, such as the name of a database.
-    /// Where it is, with one entry for each server that leads there. Places of a Repository or a
+    QString name; ///< The claimed thing in messages, such as the name of a database.
+    /// The claimed thing's location, once for each of its servers. Places of a Repository or a
     /// Folder are paths, which also claim all that is below them.
     QStringList places;
 };

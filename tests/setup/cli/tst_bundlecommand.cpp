@@ -361,7 +361,7 @@ private slots:
                             datasourcesFolder + u"old-datasources.xml"_s));
         ClusterPlan plan = samplePlan(Pattern::MinimumHa, kProduct);
         plan.source = u"pack"_s;
-        QVERIFY(QFile::remove(m_planFile)); // It has the same databases, on other nodes.
+        QVERIFY(QFile::remove(m_planFile)); // The sample plan would count as another cluster.
         const QString file = savePlan(plan);
         const QByteArrayList packWarnings{
             "warning      source: The product pack has been started",
@@ -420,7 +420,7 @@ private slots:
         QVERIFY2(invalidZipRun.out.contains("[pack.unusable]"), invalidZipRun.out.constData());
         // A missing product pack is no error for `check`, because it may be on another computer.
         plan.source = u"absent.zip"_s;
-        QVERIFY(QFile::remove(m_planFile)); // It has the same databases, on other nodes.
+        QVERIFY(QFile::remove(m_planFile)); // The sample plan would count as another cluster.
         QCOMPARE(runCliCommand({u"check"_s, savePlan(plan)}).exitCode, int(ExitDone));
     }
 

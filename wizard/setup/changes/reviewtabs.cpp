@@ -145,7 +145,7 @@ bool ReviewTabs::eventFilter(QObject * /*watched*/, QEvent *event)
 void ReviewTabs::choose(ReviewTab tab)
 {
     if (!m_titles.contains(tab))
-        return arrangeTitles(); // Its title may still be under the pointer, but is not chosen.
+        return arrangeTitles(); // A withdrawn tab stays under the pointer, and is ignored.
     m_chosenTab = tab;
     showTab(tab);
     emit chosen();
