@@ -16,6 +16,7 @@ das_add_model_library(change
     adminpassword.cpp
     baseline.cpp
     changecalculator.cpp
+    copiedjars.cpp
     driverchanges.cpp
     fileeditor.cpp
     keystorechanges.cpp

@@ -1,9 +1,7 @@
 #include "setup/change/planapplier.h"
 
 #include "base/document/secretvalues.h"
-#include "base/pack/drivers.h"
 #include "base/pack/home.h"
-#include "base/pack/jardownloads.h"
 #include "base/pack/packfiles.h"
 #include "base/pack/packinspection.h"
 #include "base/plan/databases.h"
@@ -12,6 +10,7 @@
 #include "base/support/log.h"
 #include "base/support/text.h"
 #include "setup/change/adminpassword.h"
+#include "setup/change/copiedjars.h"
 #include "setup/change/leftbehind.h"
 #include "setup/change/timezonesettings.h"
 
@@ -61,76 +60,6 @@ QString describeWindowsLineEnds(const ProductProfile &profile, const PackSource 
     return Text::tr("%1 would not start, because %2 has the line ends of Windows. Convert the file "
                     "with dos2unix, or copy it from the original pack")
         .arg(nodeId, pack.describe(paths.first()));
-}
-
-/// Returns true if `jarPath` is a JDBC driver that DAS Setup has downloaded, and the node already
-/// has some version of that driver. The jar then need not be on this computer.
-bool isRedundantDownloadedDriver(const QString &jarPath, const ProductProfile &profile,
-                                 const PackSource &pack)
-{
-    const DatabaseType *type = databaseTypeOfJar(jarPath.section(u'/', -1));
-    return type != nullptr && isSpareDriver(jarPath) &&
-           !driversAmong(jarPathsIn(pack, profile), *type).isEmpty();
-}
-
-/// Returns true if the node already has the jar `bytes` at `path`. `jarOnNode` is the file there.
-///
-/// The files that a node sends over SSH have only the names of the jars, not their contents.
-/// So if no file could be read, the name is looked for in the listing of its folder.
-bool hasJar(const PackSource &pack, const QString &path, const std::optional<PackFile> &jarOnNode,
-            const QByteArray &bytes)
-{
-    return jarOnNode ? jarOnNode->bytes == bytes
-                     : pack.fileNames(path.section(u'/', 0, -2)).contains(path.section(u'/', -1));
-}
-
-Error unreadableJarError(const QString &path, const Error &readError)
-{
-    const JarDownloadInfo *download = downloadNamed(path);
-    return download != nullptr ? Error{downloadAdvice(*download)} : readError;
-}
-
-/// Returns the jars to copy from this computer to the node, skipping those that the node has
-/// already. Fails if a file cannot be read.
-Result<QList<FileChange>> jarsToCopy(const ProductProfile &profile,
-                                     const TemplateVariables &templateVariables,
-                                     const PackSource &pack)
-{
-    QList<FileChange> files;
-    for (const FileCopyRule &copyRule : profile.copyRules) {
-        for (const TextMap &jarVariables :
-             templateVariables.lists.value(copyRule.forEachListName)) {
-            if (isRedundantDownloadedDriver(jarVariables[u"item.path"_s], profile, pack))
-                continue;
-            const QString path =
-                copyRule.destinationFolder + u'/' + jarVariables[u"item.fileName"_s];
-            const Result<QByteArray> bytes = readRegularFile(jarVariables[u"item.path"_s]);
-            if (!bytes && hasJar(pack, path, std::nullopt, {}))
-                continue; // Only the administrator who has deployed the jar needs it.
-            if (!bytes)
-                return failAtPlanSetting(
-                    jarVariables[u"item.where"_s],
-                    unreadableJarError(jarVariables[u"item.path"_s], bytes.error()));
-            const Result<std::optional<PackFile>> jarOnNode = pack.read(path);
-            if (!jarOnNode)
-                return std::unexpected(jarOnNode.error());
-            if (hasJar(pack, path, *jarOnNode, *bytes))
-                continue;
-            const Change jarCopyChange{copyRule.id,
-                                       0,
-                                       {},
-                                       jarVariables[u"item.fileName"_s],
-                                       translateProfileText(copyRule.reason)};
-            files.append({path,
-                          jarOnNode->value_or(PackFile()).bytes,
-                          *bytes,
-                          0644,
-                          !jarOnNode->has_value(),
-                          true,
-                          {jarCopyChange}});
-        }
-    }
-    return files;
 }
 
 /// Fails if a configuration file cannot hold the password: it contains a control character or `${`,
