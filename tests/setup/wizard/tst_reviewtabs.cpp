@@ -4,11 +4,11 @@
 #include "frame/session/generatedpasswords.h"
 #include "frame/widgets/pagebody.h"
 #include "setup/deploy/readinesspanel.h"
-#include "setup/diagram/diagramview.h"
 #include "support/clirun.h"
 #include "support/pagewalker.h"
 #include "support/resultmacros.h"
 #include "support/samplekeystores.h"
+#include "support/samplereview.h"
 #include "support/scriptedprobes.h"
 #include "support/testmain.h"
 #include "support/timeouts.h"
@@ -34,66 +34,12 @@ namespace das::tst_reviewtabs {
 namespace {
 
 using test::kBackgroundWorkTimeoutMs;
+using test::SampleReview;
 
 const QByteArray kAdminPassword = "Admin-Secret-1";
 
-/// A window with the sample plan, whose pack lacks all jars.
-struct SampleReview {
-    SampleReview()
-    {
-        QCOMPARE(test::runCliCommand({u"sample"_s, u"--out"_s, folder.path()}).exitCode, 0);
-        QVERIFY_OK(session.open(path(u"sample.dasplan"_s)));
-        driver.wizard().resize(1366, 768);
-    }
-
-    QString path(const QString &name) const { return folder.filePath(name); }
-
-    void openWithPasswords()
-    {
-        session.passwords().set(kDatabasePasswordName, u"mysql-pass"_s);
-        session.passwords().set(kSvnPasswordName, u"svn-pass"_s);
-        QVERIFY(driver.wizard().goToStep(u"review"_s));
-        driver.fill(u"writeFolderEdit"_s, path(u"out"_s));
-        waitUntilReady();
-    }
-
-    void waitUntilReady()
-    {
-        QTRY_VERIFY2_WITH_TIMEOUT(driver.isNextEnabled(),
-                                  qPrintable(driver.reason() + driver.detail()),
-                                  kBackgroundWorkTimeoutMs);
-    }
-
-    void createBundles()
-    {
-        waitUntilReady();
-        driver.next();
-        QVERIFY2(driver.wizard().isNavigationBlocked(), qPrintable(driver.reason()));
-        QTRY_VERIFY_WITH_TIMEOUT(driver.find(u"resultSteps"_s)->isVisible(),
-                                 kBackgroundWorkTimeoutMs);
-    }
-
-    /// Returns the titles of the tabs, with the current one in brackets.
-    QString tabs()
-    {
-        const auto *bar = driver.find<QTabBar>(u"reviewTabs"_s);
-        QStringList titles;
-        for (int i = 0; i < bar->count(); ++i)
-            titles.append(i == bar->currentIndex() ? u"[%1]"_s.arg(bar->tabText(i))
-                                                   : bar->tabText(i));
-        return titles.join(u", "_s);
-    }
-
-    QStringList problemLines()
-    {
-        QStringList lines;
-        for (const CheckRow &row : driver.find<ReadinessPanel>(u"readiness"_s)->rows()) {
-            if (row.isProblem())
-                lines.append(row.title);
-        }
-        return lines;
-    }
-
+/// The review of a colleague who was sent only the plan file.
+struct ColleagueReview : SampleReview {
     /// Gives the cluster its own password and key, and opens a copy of only the plan file in the
     /// folder "colleague".
     void openAsColleague()
@@ -134,9 +80,6 @@ struct SampleReview {
         return unzip.waitForFinished(kBackgroundWorkTimeoutMs) ? unzip.readAll() : QByteArray();
     }
 
-    QTemporaryDir folder;
-    test::WizardDriver driver;
-    PlanSession &session = driver.session();
     QString pack;
 };
 
@@ -171,7 +114,7 @@ private slots:
     void colleague_with_only_the_plan_file_gets_bundles_with_the_clusters_secrets()
     {
         QFETCH(const bool, choosesFiles);
-        SampleReview review;
+        ColleagueReview review;
         test::WizardDriver &driver = review.driver;
         review.openAsColleague();
         driver.waitForDetail(
@@ -210,7 +153,7 @@ private slots:
 
     void wrong_files_are_refused_with_the_reason()
     {
-        SampleReview review;
+        ColleagueReview review;
         test::WizardDriver &driver = review.driver;
         review.openAsColleague();
         driver.waitForDetail(u"Ask whoever"_s);
@@ -238,7 +181,7 @@ private slots:
     void chosen_secrets_file_takes_the_place_of_wrong_passwords()
     {
         QFETCH(const bool, areTyped);
-        SampleReview review;
+        ColleagueReview review;
         test::WizardDriver &driver = review.driver;
         review.openAsColleague();
         driver.waitForDetail(u"Ask whoever"_s);
@@ -261,7 +204,7 @@ private slots:
 
     void secrets_file_that_does_not_open_the_keystore_gives_no_password()
     {
-        SampleReview review;
+        ColleagueReview review;
         review.openAsColleague();
         review.driver.waitForDetail(u"Ask whoever"_s);
         review.choose(review.path(u"cluster.jks"_s));
@@ -341,7 +284,7 @@ private slots:
 
     void new_folders_list_the_same_missing_things_as_bundles()
     {
-        SampleReview review;
+        ColleagueReview review;
         review.session.update({}, [&review](ClusterPlan &plan) {
             for (NodePlan &node : plan.nodes)
                 node.localFolder = review.path(node.id);
@@ -372,130 +315,6 @@ private slots:
             consent->setChecked(true);
         review.createBundles();
         QCOMPARE(review.driver.headline(), u"7 bundles with %1 changes"_s.arg(count));
-    }
-
-    void change_is_drawn_with_its_cost_and_takes_a_reason()
-    {
-        SampleReview review;
-        test::WizardDriver &driver = review.driver;
-        driver.usePackThatNeedsNoJars();
-        review.openWithPasswords();
-        QVERIFY(!driver.find(u"changeCosts"_s)->isVisible());
-        review.createBundles();
-        review.session.update({}, [](ClusterPlan &plan) {
-            plan.connection().host = u"192.0.2.54"_s;
-            plan.cluster.failoverSeconds = 30;
-            plan.nodes[3].heapSize = u"3g"_s;
-            NodePlan &indexer = plan.nodes[5];
-            indexer.id = indexer.database = u"indexer3"_s;
-            indexer.ip = u"192.0.2.27"_s;
-            indexer.hostName.replace(u'2', u'3');
-            indexer.managementHostName.replace(u'2', u'3');
-            indexer.home.replace("indexer2"_L1, "indexer3"_L1);
-        });
-        QTRY_VERIFY_WITH_TIMEOUT(driver.find(u"changeCosts"_s)
-                                     ->accessibleDescription()
-                                     .contains(u"Data must be copied"_s),
-                                 kBackgroundWorkTimeoutMs);
-        review.waitUntilReady();
-        QVERIFY(driver.find(u"changeCosts"_s)
-                    ->accessibleDescription()
-                    .contains(u"whole cluster pauses"_s));
-        const auto *view = driver.find<DiagramView>(u"topologyView"_s);
-        QCOMPARE(view->card(u"node:indexer3"_s).label, u"indexer3, New"_s);
-        QCOMPARE(view->card(u"removed:indexer2"_s).label, u"indexer2, Removed"_s);
-        QCOMPARE(view->card(u"node:analyzer1"_s).label, u"analyzer1"_s);
-        QVERIFY(view->card(u"node:analyzer2"_s)
-                    .details.contains(u"Heap size (analyzer2): not set → 3g"_s));
-        QVERIFY(view->card(kDatabaseCardId)
-                    .details.contains(u"Database host: 192.0.2.53 → 192.0.2.54"_s));
-        QVERIFY(view->diagram().description.contains(
-            u"Whole cluster: Failover time in seconds: 20 → 30"_s));
-        const QString losses = driver.find<QLabel>(u"lossText"_s)->text();
-        QCOMPARE(losses.count(u" replaces "_s), 1);
-        QVERIFY2(losses.contains(u"192.0.2.54:3306 replaces 192.0.2.53:3306"_s),
-                 qPrintable(losses));
-        driver.fill(u"reasonEdit"_s, u"CHG-1042"_s);
-        driver.saveScreenshot(u"review-change"_s);
-        review.createBundles();
-        QVERIFY(readFile(review.path(u"out/cluster/runbook.html"_s))
-                    .value()
-                    .contains("Reason: CHG-1042"));
-        review.session.update({}, [](ClusterPlan &plan) { plan.nodes.last().heapSize = u"3g"_s; });
-        QTRY_VERIFY_WITH_TIMEOUT(driver.find(u"changeCosts"_s)
-                                     ->accessibleDescription()
-                                     .contains(u"Restart: dashboard"_s),
-                                 kBackgroundWorkTimeoutMs);
-        QCOMPARE(driver.find<QLineEdit>(u"reasonEdit"_s)->text(), QString());
-        driver.wizard().resize(1024, 700);
-        driver.saveScreenshot(u"review-small-change"_s);
-    }
-
-    void colleague_is_asked_for_a_zip_of_the_last_set()
-    {
-        SampleReview review;
-        test::WizardDriver &driver = review.driver;
-        driver.usePackThatNeedsNoJars();
-        review.openWithPasswords();
-        review.createBundles();
-        QVERIFY_OK(review.session.save(review.session.filePath()));
-        QVERIFY(QDir().rename(review.path(u"out"_s), review.path(u"sent"_s)));
-        QVERIFY_OK(review.session.open(review.session.filePath()));
-        review.session.update(
-            {}, [](ClusterPlan &plan) { plan.cluster.timeZone = u"Europe/Berlin"_s; });
-        review.openWithPasswords();
-        driver.waitForDetail(u"Find out what changes"_s);
-        QVERIFY2(review.tabs().startsWith(u"[Change], Missing: 1"_s), qPrintable(review.tabs()));
-        driver.dialogs().path = review.session.resolvePath(review.session.plan().source);
-        driver.click(u"choosePreviousZipButton"_s);
-        driver.saveScreenshot(u"review-last-set"_s);
-        driver.dialogs().path = review.path(u"sent/indexer1.zip"_s);
-        driver.click(u"choosePreviousZipButton"_s);
-        driver.waitForDetail(u"Time zone: UTC → Europe/Berlin"_s);
-        QCOMPARE(driver.headline(), u"Create 7 bundles with 1 change for sample?"_s);
-    }
-
-    void review_has_the_steps_of_the_result()
-    {
-        SampleReview review;
-        test::WizardDriver &driver = review.driver;
-        driver.usePackThatNeedsNoJars();
-        review.openWithPasswords();
-        review.createBundles();
-        const auto stepsIn = [&driver](const QString &list) {
-            QStringList lines;
-            for (const CheckRow &row : driver.find<CheckList>(list)->rows())
-                lines.append(row.title + u": "_s + row.detail);
-            return lines;
-        };
-        const auto verifySteps = [&](const QString &text) {
-            QTRY_VERIFY_WITH_TIMEOUT(stepsIn(u"plannedSteps"_s).join(u' ').contains(text),
-                                     kBackgroundWorkTimeoutMs);
-            review.waitUntilReady();
-            const QStringList planned = stepsIn(u"plannedSteps"_s);
-            QCOMPARE(planned.filter(u"Stop all nodes"_s).size(), 1);
-            driver.saveScreenshot(u"review-steps"_s);
-            review.createBundles();
-            QCOMPARE(stepsIn(u"resultSteps"_s), planned);
-        };
-        review.session.update({}, [](ClusterPlan &plan) {
-            plan.nodes.removeIf([](const NodePlan &node) { return node.id == "indexer2"_L1; });
-        });
-        verifySteps(u"Stops the server for good"_s);
-
-        review.session.connectionTests().setTaskFactory([](const ProbeInput &) {
-            return QList{test::fakeConnectionTest(
-                ServiceId::Databases, u"192.0.2.53:3306"_s, {},
-                {{},
-                 {.id = CheckId::SignIn, .status = State::Error, .summary = u"Access denied"_s}})};
-        });
-        review.session.update({},
-                              [](ClusterPlan &plan) { plan.databases.users.name = u"other"_s; });
-        review.session.passwords().set(kDatabasePasswordName, u"next"_s);
-        review.session.connectionTests().start(ServiceId::Databases);
-        driver.waitForDetail(u"does not take the new password yet"_s);
-        QCOMPARE(review.problemLines().filter(u"Access denied"_s), QStringList());
-        verifySteps(u"user the new password"_s);
     }
 
     void footer_leads_to_what_it_asks_for()
@@ -575,7 +394,7 @@ private slots:
 
     void result_has_one_row_with_the_start_order_and_shows_its_files()
     {
-        SampleReview review;
+        ColleagueReview review;
         test::WizardDriver &driver = review.driver;
         driver.usePackThatNeedsNoJars();
         review.openWithPasswords();
