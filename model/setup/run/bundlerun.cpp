@@ -1,5 +1,6 @@
 #include "setup/run/bundlerun.h"
 
+#include "setup/output/stagedfolder.h"
 #include "setup/run/deploymentrun.h"
 #include "setup/services/trypasswords.h"
 
@@ -29,7 +30,8 @@ struct BundleRun {
 Result<> reviewBundleChanges(BundleRun &run)
 {
     const auto goesOn = [&run](int /*count*/) { return !run.isStopRequested(); };
-    return reviewBundles(run.result.input, run.request.folder, goesOn)
+    return refuseFolderOfOtherPlan(run.request.folder, run.result.input)
+        .and_then([&] { return reviewBundles(run.result.input, run.request.folder, goesOn); })
         .transform([&run](const BundleReview &review) {
             run.result.review = review;
             if (run.request.reportReview)

@@ -116,13 +116,16 @@ private slots:
         ClusterPlan otherPlan = *planFromJson(*readFile(firstPlanFile), firstPlanFile);
         otherPlan.cluster.domain = u"second"_s;
         otherPlan.security = {};
+        otherPlan.security.keystore = kNewKeystorePathPlaceholder;
         const QString secondPlanFile = savePlan(otherPlan);
         QVERIFY(secondPlanFile != firstPlanFile);
+        const QByteArray secondPlan = readFile(secondPlanFile).value();
         const CliRun run = runCliCommand({u"bundle"_s, secondPlanFile, u"--out"_s, path(u"out"_s)});
         QCOMPARE(run.exitCode, int(ExitFailure));
         QVERIFY2(run.err.contains("contains the files of another plan, " + firstPlanFile.toUtf8()),
                  run.err.constData());
         QCOMPARE(snapshotTree(path(u"out"_s)), filesBefore);
+        QCOMPARE(readFile(secondPlanFile).value(), secondPlan); // It would name a new key pair.
 
         // The plan now records that its passwords exist, so a copy of it needs them.
         for (const QString &name : {u"copy.dasplan"_s, u"moved.dasplan"_s})
