@@ -13595,10 +13595,6 @@
         <translation>يختلف المفتاح أو الموقِّع في هذه الرزم عن الموجود في الملفات أو الرزم السابقة للعقد: %1. إذا كنت تقصد ذلك، فاطلب من مسؤوليها التثبيت باستخدام --accept key-change. وإلا فأنشئ الرزم مرة أخرى بمخزن مفاتيح العنقود ومفتاح توقيعه.</translation>
     </message>
     <message>
-        <source>The key pair and the passwords that the cluster has never had are created first.</source>
-        <translation>يُنشأ أولًا زوج المفاتيح وكلمات المرور التي لم تكن للعنقود من قبل.</translation>
-    </message>
-    <message>
         <source>The connection to MySQL is never encrypted. Connector/J 8 encrypts it.</source>
         <translation>الاتصال بـ MySQL لا يُشفَّر أبدًا. يشفّره Connector/J 8.</translation>
     </message>
@@ -14881,6 +14877,10 @@
     <message>
         <source>If this plan is a copy for a new cluster, delete it instead, because it also keeps the other one&apos;s passwords. Then click New cluster like this one, or use the option --like of the command sample</source>
         <translation>إذا كانت هذه الخطة نسخة لعنقود جديد فاحذفها بدلًا من ذلك، لأنها تحتفظ أيضًا بكلمات مرور العنقود الآخر. ثم انقر على عنقود جديد مثل هذا، أو استخدم الخيار --like للأمر sample</translation>
+    </message>
+    <message>
+        <source>The cluster gets its first key pair, and the generated passwords that it lacks.</source>
+        <translation>يحصل العنقود على أول زوج مفاتيح له، وعلى كلمات المرور المولَّدة التي تنقصه.</translation>
     </message>
 </context>
 <context>

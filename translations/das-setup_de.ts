@@ -13403,10 +13403,6 @@
         <translation>Diese Bundles haben einen anderen Schlüssel oder Aussteller als die Dateien oder die früheren Bundles von: %1. Wenn Sie das beabsichtigen, bitten Sie deren Administratoren, mit --accept key-change zu installieren. Erstellen Sie die Bundles andernfalls erneut mit dem Keystore und dem Signaturschlüssel des Clusters.</translation>
     </message>
     <message>
-        <source>The key pair and the passwords that the cluster has never had are created first.</source>
-        <translation>Das Schlüsselpaar und die Passwörter, die der Cluster noch nie hatte, werden zuerst erstellt.</translation>
-    </message>
-    <message>
         <source>The connection to MySQL is never encrypted. Connector/J 8 encrypts it.</source>
         <translation>Die Verbindung zu MySQL wird nie verschlüsselt. Connector/J 8 verschlüsselt sie.</translation>
     </message>
@@ -14673,6 +14669,10 @@
     <message>
         <source>If this plan is a copy for a new cluster, delete it instead, because it also keeps the other one&apos;s passwords. Then click New cluster like this one, or use the option --like of the command sample</source>
         <translation>Ist dieser Plan eine Kopie für einen neuen Cluster, löschen Sie ihn stattdessen, denn er behält auch die Passwörter des anderen. Klicken Sie dann auf Neuer Cluster wie dieser, oder verwenden Sie die Option --like des Befehls sample</translation>
+    </message>
+    <message>
+        <source>The cluster gets its first key pair, and the generated passwords that it lacks.</source>
+        <translation>Der Cluster erhält sein erstes Schlüsselpaar und die erzeugten Passwörter, die ihm fehlen.</translation>
     </message>
 </context>
 <context>

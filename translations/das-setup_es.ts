@@ -13403,10 +13403,6 @@
         <translation>Estos paquetes tienen una clave o un firmante distintos de los de los archivos o los paquetes anteriores de: %1. Si es lo que desea, indique a sus administradores que instalen con --accept key-change. De lo contrario, vuelva a crear los paquetes con el keystore y la clave de firma del clúster.</translation>
     </message>
     <message>
-        <source>The key pair and the passwords that the cluster has never had are created first.</source>
-        <translation>Primero se crean el par de claves y las contraseñas que el clúster nunca ha tenido.</translation>
-    </message>
-    <message>
         <source>The connection to MySQL is never encrypted. Connector/J 8 encrypts it.</source>
         <translation>La conexión con MySQL nunca se cifra. Connector/J 8 la cifra.</translation>
     </message>
@@ -14673,6 +14669,10 @@
     <message>
         <source>If this plan is a copy for a new cluster, delete it instead, because it also keeps the other one&apos;s passwords. Then click New cluster like this one, or use the option --like of the command sample</source>
         <translation>Si este plan es una copia para un clúster nuevo, mejor bórrelo, porque también conserva las contraseñas del otro. Después haga clic en Nuevo clúster como este, o use la opción --like del comando sample</translation>
+    </message>
+    <message>
+        <source>The cluster gets its first key pair, and the generated passwords that it lacks.</source>
+        <translation>El clúster recibe su primer par de claves y las contraseñas generadas que le faltan.</translation>
     </message>
 </context>
 <context>

@@ -13403,10 +13403,6 @@
         <translation>Estes bundles têm uma chave ou um assinante diferente dos arquivos ou dos bundles anteriores de: %1. Se for essa a intenção, peça aos administradores deles que instalem com --accept key-change. Caso contrário, crie os bundles de novo com o keystore e a chave de assinatura do cluster.</translation>
     </message>
     <message>
-        <source>The key pair and the passwords that the cluster has never had are created first.</source>
-        <translation>O par de chaves e as senhas que o cluster nunca teve são criados primeiro.</translation>
-    </message>
-    <message>
         <source>The connection to MySQL is never encrypted. Connector/J 8 encrypts it.</source>
         <translation>A conexão com o MySQL nunca é criptografada. O Connector/J 8 a criptografa.</translation>
     </message>
@@ -14673,6 +14669,10 @@
     <message>
         <source>If this plan is a copy for a new cluster, delete it instead, because it also keeps the other one&apos;s passwords. Then click New cluster like this one, or use the option --like of the command sample</source>
         <translation>Se este plano é uma cópia para um novo cluster, exclua-o, pois ele também mantém as senhas do outro. Depois clique em Novo cluster como este, ou use a opção --like do comando sample</translation>
+    </message>
+    <message>
+        <source>The cluster gets its first key pair, and the generated passwords that it lacks.</source>
+        <translation>O cluster recebe seu primeiro par de chaves e as senhas geradas que lhe faltam.</translation>
     </message>
 </context>
 <context>

@@ -13355,10 +13355,6 @@
         <translation>这些节点包的密钥或签发者与以下节点的文件或以前的节点包不同：%1。如果是有意为之，请告知其管理员使用 --accept key-change 安装。否则，请用集群的密钥库和签名密钥重新创建节点包。</translation>
     </message>
     <message>
-        <source>The key pair and the passwords that the cluster has never had are created first.</source>
-        <translation>将先创建密钥对以及集群从未有过的密码。</translation>
-    </message>
-    <message>
         <source>The connection to MySQL is never encrypted. Connector/J 8 encrypts it.</source>
         <translation>与 MySQL 的连接从不加密。Connector/J 8 会对其加密。</translation>
     </message>
@@ -14621,6 +14617,10 @@
     <message>
         <source>If this plan is a copy for a new cluster, delete it instead, because it also keeps the other one&apos;s passwords. Then click New cluster like this one, or use the option --like of the command sample</source>
         <translation>如果此方案是用于新集群的副本，请改为删除它，因为它还会沿用另一个集群的密码。然后点击“新建类似集群”，或使用 sample 命令的 --like 选项</translation>
+    </message>
+    <message>
+        <source>The cluster gets its first key pair, and the generated passwords that it lacks.</source>
+        <translation>集群将获得其第一个密钥对，以及尚缺的自动生成密码。</translation>
     </message>
 </context>
 <context>

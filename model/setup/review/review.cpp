@@ -296,7 +296,7 @@ void addComparison(Review &review, const DeploymentInput &input, const Installat
     review.passwords = comparison.passwords;
     if (comparison.needsFirstKeyPair)
         review.notes.append(Text::tr(
-            "The key pair and the passwords that the cluster has never had are created first."));
+            "The cluster gets its first key pair, and the generated passwords that it lacks."));
     review.risks = risksOfPlan(input.plan);
     QList<ClusterPlan> comparedPlans;
     QStringList changedHomes;
