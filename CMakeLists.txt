@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 4.4)
-project(das-setup VERSION 1.0.0 LANGUAGES CXX
+project(das-setup VERSION 1.1.0 LANGUAGES CXX
         DESCRIPTION "Sets up clusters of WSO2 DAS and EI Analytics")
-set(DAS_RELEASE_DATE 2027-01-05)
+set(DAS_RELEASE_DATE 2027-01-10)
 
 option(DAS_WERROR "Treat warnings as errors" OFF)
 option(BUILD_TESTING "Build the tests" ON)
