@@ -33,7 +33,8 @@ const QString kStoredPlanFile = u"/srv/orders/orders.dasplan"_s;
 
 } // namespace
 
-/// Opens what release 1.0.0 has stored. tests/data/stored/README.md describes the data.
+/// Opens what the releases have stored. tests/data/stored/README.md describes the data. A function
+/// has that of 1.0.0, unless it unpacks another release.
 class TestStoredData : public QObject {
     Q_OBJECT
 
@@ -93,6 +94,16 @@ class TestStoredData : public QObject {
             .out;
     }
 
+    void unpack(const QString &release)
+    {
+        m_folder = std::make_unique<QTemporaryDir>();
+        const QString archive =
+            test::testSourcesFolder() + u"/data/stored/%1.tar.gz"_s.arg(release);
+        QCOMPARE(QProcess::execute(u"tar"_s, {u"-C"_s, m_folder->path(), u"--no-same-owner"_s,
+                                              u"-xzpf"_s, archive}),
+                 0);
+    }
+
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<test::TemporarySettings> m_settings;
 
@@ -102,11 +113,7 @@ private slots:
         qputenv("DAS_SETUP_MYSQL_PASSWORD", "database-one");
         qputenv("DAS_SETUP_SVN_PASSWORD", "subversion-one");
         m_settings = std::make_unique<test::TemporarySettings>();
-        m_folder = std::make_unique<QTemporaryDir>();
-        const QString archive = test::testSourcesFolder() + u"/data/stored/1.0.0.tar.gz"_s;
-        QCOMPARE(QProcess::execute(u"tar"_s, {u"-C"_s, m_folder->path(), u"--no-same-owner"_s,
-                                              u"-xzpf"_s, archive}),
-                 0);
+        unpack(u"1.0.0"_s);
     }
 
     void passwords_and_key_open()
@@ -278,6 +285,33 @@ private slots:
         QVERIFY(!QFileInfo::exists(path(u"interrupted/das-setup-work"_s)));
         VERIFY_STORED_RUN(shell(u"diff -r interrupted/repository folders/node1/repository"_s), 0,
                           "");
+    }
+
+    void zips_of_1_1_0_take_a_change()
+    {
+        unpack(u"1.1.0"_s);
+        VERIFY_STORED_RUN(run(u"check"_s), 0, "errors: 0");
+        VERIFY_STORED_RUN(shell(uR"(sed -i 's/"2g"/"3g"/' orders.dasplan)"_s), 0, "");
+        VERIFY_STORED_RUN(bundle(), 0, "Changed files of node1: wso2server.sh\n");
+        QCOMPARE(sets().size(), 3);
+        QVERIFY(readFile(path(u"bundles/cluster/runbook.html"_s)).value().contains("CHG-1"));
+        VERIFY_STORED_RUN(shell(u"unzip -q bundles/node1.zip -d new"_s), 0, "");
+        QCOMPARE(namedSettings(), "  Heap size (node1): 2g -> 3g\n"_ba);
+    }
+
+    void folders_of_1_1_0_take_a_renewed_certificate_and_an_undo()
+    {
+        unpack(u"1.1.0"_s);
+        VERIFY_STORED_RUN(run(u"diff"_s), 0, "files to change: 0");
+        const QByteArray signingKey = readFile(path(u"orders-signing.key"_s)).value();
+        VERIFY_STORED_RUN(run(u"keys"_s, {u"--renew"_s}), 0, "Renewed the certificate");
+        QCOMPARE(readFile(path(u"orders-signing.key"_s)).value(), signingKey);
+        const QStringList options{u"--local"_s, u"--yes"_s};
+        VERIFY_STORED_RUN(run(u"deploy"_s, options), 0, "wso2carbon.jks");
+        VERIFY_STORED_RUN(run(u"undo"_s, options + QStringList{u"--accept"_s, u"key-change"_s}), 0,
+                          "");
+        VERIFY_STORED_RUN(run(u"undo"_s, options), 0, "");
+        VERIFY_STORED_RUN(shell(u"cat folders/node1/bin/wso2server.sh"_s), 0, "-Xmx1024m");
     }
 
     void window_finds_its_settings()
