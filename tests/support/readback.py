@@ -72,7 +72,7 @@ class HtmlTextCollector(HTMLParser):
 def read_html(path):
     page = HtmlTextCollector()
     with open(path, encoding="utf-8") as file:
-        page.feed(file.read())
+        page.feed(re.sub("[0-9a-f]{64}", "", file.read()))  # The fingerprint of the plan changes with each value.
     page.close()
     return page.texts
 
