@@ -30,6 +30,7 @@ open_restart=das-setup/open-restart
 backups=das-setup-backup
 is_brief=
 undo_text=$backups/UNDO.txt # The UPDATE.txt of the bundle that was undone.
+undone_text= # What the next change writes into that file, if anything.
 work=das-setup-work
 newline='
 '
@@ -232,7 +233,6 @@ run_install() {
         review_settings "$record" "$bundle/$record"
         backup_number=$((${newest%%-*} + 1))
         apply_changes "$backup_number-$bundle_id" - ''
-        rm -f "$undo_text"
     fi
     if [ -z "$is_check_only" ]; then
         protect_passwords
@@ -254,15 +254,13 @@ restore_newest_backup() {
     else
         review_settings "$record" "$record" # The bundle was installed again, over edited files.
     fi
-    undone_text=$(cat UPDATE.txt 2>/dev/null)
-    had_open_restart=
-    report_server >/dev/null || had_open_restart=yes
+    # Only that text knows the ports of the running server, and the tasks of the undo. After several undos, the first counts.
+    undone_text=
+    if [ ! -f "$undo_text" ] || report_server >/dev/null; then
+        undone_text=$(cat UPDATE.txt 2>/dev/null)
+    fi
     get "$backup/$record" bundle
     apply_changes - "$newest" "$value"
-    # Only that text knows the ports of the running server, and the tasks of the undo. After several undos, the first counts.
-    if [ -n "$undone_text" ] && [ -f "$record" ] && { [ ! -f "$undo_text" ] || [ -z "$had_open_restart" ]; }; then
-        say "$undone_text" >"$undo_text"
-    fi
 }
 
 restore_originals() {

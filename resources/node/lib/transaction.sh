@@ -246,6 +246,9 @@ protect_passwords() {
 
 # Creates $work/ready, with the names of the two backups, after everything else in $work is on the disk.
 commit_changes() { # NEW_BACKUP USED_BACKUP
+    if [ -n "$undone_text" ]; then
+        say "$undone_text" >"$work/UNDO.txt" || return
+    fi
     say "$1 $2" >"$work/next" || return
     flush || return
     mv "$work/next" "$work/ready"
@@ -367,6 +370,11 @@ put_back_file() {
 # or none if the node has no bundle left. A backup is removed by moving it into $work.
 update_backups() {
     read -r new_backup used_backup <"$work/ready"
+    if [ -f "$work/UNDO.txt" ]; then
+        mv "$work/UNDO.txt" "$undo_text" || return
+    elif [ "$new_backup" != - ]; then
+        rm -f "$undo_text" || return
+    fi
     if [ -d "$backups/$used_backup" ]; then
         mv "$backups/$used_backup" "$work/used" || return
     fi

@@ -293,8 +293,9 @@ private:
         const QStringList options = command == "undo"_L1 ? undoOptions() : QStringList();
         QVERIFY(copyFolder(home, saved));
         const FolderSnapshot filesBefore = productFiles(home);
-        VERIFY_RUN(m_fixture->run(kShell, command, options), 0, m_fixture->carbonXmlPath);
+        VERIFY_RUN(m_fixture->run(kShell, command, options), 0, "");
         const FolderSnapshot filesAfter = productFiles(home);
+        QVERIFY(!installationFilesMatch(filesBefore));
         const FolderSnapshot expected = wholeState();
         int callNumber = 1;
         for (; copyFolder(saved, home) && runUntilKilled(command, callNumber, kKillCommand);
