@@ -161,8 +161,10 @@ delete_unchanged_pack() {
         { [ "${pack_checksum:-incomplete}" = incomplete ] || mark_pack_as_incomplete; } && rm -f -- "$state_folder/deleting" && rm -rf -- "$state_folder"
 }
 
+# Another node on this disk may have taken the space that has just become free. An empty file then serves as the mark.
 mark_pack_as_incomplete() {
-    sed '1s/.*/incomplete/' "$state_folder/unpacked" >"$state_folder/unpacked.tmp" && mv -f -- "$state_folder/unpacked.tmp" "$state_folder/unpacked"
+    sed '1s/.*/incomplete/' "$state_folder/unpacked" >"$state_folder/unpacked.tmp" && mv -f -- "$state_folder/unpacked.tmp" "$state_folder/unpacked" ||
+        true >"$state_folder/unpacked"
 }
 
 delete_product() {
