@@ -6463,10 +6463,6 @@
         <translation>قيد التنفيذ</translation>
     </message>
     <message>
-        <source>restarts to join the other indexers</source>
-        <translation>يعاد تشغيلها لتنضم إلى المفهرسات الأخرى</translation>
-    </message>
-    <message>
         <source>It is still not in the group of indexers after two restarts, so searches may miss events</source>
         <translation>لا تزال خارج مجموعة المفهرسات بعد إعادة تشغيلها مرتين، لذا قد تُغفل عمليات البحث بعض الأحداث</translation>
     </message>
@@ -14881,6 +14877,18 @@
     <message>
         <source>The cluster gets its first key pair, and the generated passwords that it lacks.</source>
         <translation>يحصل العنقود على أول زوج مفاتيح له، وعلى كلمات المرور المولَّدة التي تنقصه.</translation>
+    </message>
+    <message>
+        <source>restarts to join the group of indexers</source>
+        <translation>يعاد تشغيلها لتنضم إلى مجموعة المفهرسات</translation>
+    </message>
+    <message>
+        <source>The server runs, but has failed to join the group of indexers</source>
+        <translation>الخادم يعمل، لكنه أخفق في الانضمام إلى مجموعة المفهرسات</translation>
+    </message>
+    <message>
+        <source>Searches through this node find nothing, and the events that it stores are not indexed</source>
+        <translation>لا تجد عمليات البحث عبر هذه العقدة شيئًا، ولا تُفهرس الأحداث التي تخزنها</translation>
     </message>
 </context>
 <context>

@@ -6411,10 +6411,6 @@
         <translation>In Arbeit</translation>
     </message>
     <message>
-        <source>restarts to join the other indexers</source>
-        <translation>startet neu, um den anderen Indexern beizutreten</translation>
-    </message>
-    <message>
         <source>It is still not in the group of indexers after two restarts, so searches may miss events</source>
         <translation>Er ist auch nach zwei Neustarts nicht in der Gruppe der Indexer, daher können in Suchergebnissen Ereignisse fehlen</translation>
     </message>
@@ -14673,6 +14669,18 @@
     <message>
         <source>The cluster gets its first key pair, and the generated passwords that it lacks.</source>
         <translation>Der Cluster erhält sein erstes Schlüsselpaar und die erzeugten Passwörter, die ihm fehlen.</translation>
+    </message>
+    <message>
+        <source>restarts to join the group of indexers</source>
+        <translation>startet neu, um der Gruppe der Indexer beizutreten</translation>
+    </message>
+    <message>
+        <source>The server runs, but has failed to join the group of indexers</source>
+        <translation>Der Server läuft, konnte der Gruppe der Indexer aber nicht beitreten</translation>
+    </message>
+    <message>
+        <source>Searches through this node find nothing, and the events that it stores are not indexed</source>
+        <translation>Suchen über diesen Knoten finden nichts, und die Ereignisse, die er speichert, werden nicht indiziert</translation>
     </message>
 </context>
 <context>

@@ -6411,10 +6411,6 @@
         <translation>En curso</translation>
     </message>
     <message>
-        <source>restarts to join the other indexers</source>
-        <translation>se reinicia para unirse a los otros indexadores</translation>
-    </message>
-    <message>
         <source>It is still not in the group of indexers after two restarts, so searches may miss events</source>
         <translation>Tras dos reinicios sigue fuera del grupo de indexadores, por lo que las búsquedas pueden omitir eventos</translation>
     </message>
@@ -14673,6 +14669,18 @@
     <message>
         <source>The cluster gets its first key pair, and the generated passwords that it lacks.</source>
         <translation>El clúster recibe su primer par de claves y las contraseñas generadas que le faltan.</translation>
+    </message>
+    <message>
+        <source>restarts to join the group of indexers</source>
+        <translation>se reinicia para unirse al grupo de indexadores</translation>
+    </message>
+    <message>
+        <source>The server runs, but has failed to join the group of indexers</source>
+        <translation>El servidor está en ejecución, pero no logró unirse al grupo de indexadores</translation>
+    </message>
+    <message>
+        <source>Searches through this node find nothing, and the events that it stores are not indexed</source>
+        <translation>Las búsquedas a través de este nodo no encuentran nada, y los eventos que almacena no se indexan</translation>
     </message>
 </context>
 <context>

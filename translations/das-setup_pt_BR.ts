@@ -6411,10 +6411,6 @@
         <translation>Em andamento</translation>
     </message>
     <message>
-        <source>restarts to join the other indexers</source>
-        <translation>reinicia para se juntar aos outros indexadores</translation>
-    </message>
-    <message>
         <source>It is still not in the group of indexers after two restarts, so searches may miss events</source>
         <translation>Continua fora do grupo de indexadores após duas reinicializações, por isso as pesquisas podem omitir eventos</translation>
     </message>
@@ -14673,6 +14669,18 @@
     <message>
         <source>The cluster gets its first key pair, and the generated passwords that it lacks.</source>
         <translation>O cluster recebe seu primeiro par de chaves e as senhas geradas que lhe faltam.</translation>
+    </message>
+    <message>
+        <source>restarts to join the group of indexers</source>
+        <translation>reinicia para se juntar ao grupo de indexadores</translation>
+    </message>
+    <message>
+        <source>The server runs, but has failed to join the group of indexers</source>
+        <translation>O servidor está em execução, mas não conseguiu se juntar ao grupo de indexadores</translation>
+    </message>
+    <message>
+        <source>Searches through this node find nothing, and the events that it stores are not indexed</source>
+        <translation>As pesquisas por meio deste nó não encontram nada, e os eventos que ele armazena não são indexados</translation>
     </message>
 </context>
 <context>

@@ -6398,10 +6398,6 @@
         <translation>进行中</translation>
     </message>
     <message>
-        <source>restarts to join the other indexers</source>
-        <translation>将重启以加入其他索引器</translation>
-    </message>
-    <message>
         <source>It is still not in the group of indexers after two restarts, so searches may miss events</source>
         <translation>重启两次后仍不在索引器组中，因此搜索可能遗漏事件</translation>
     </message>
@@ -14621,6 +14617,18 @@
     <message>
         <source>The cluster gets its first key pair, and the generated passwords that it lacks.</source>
         <translation>集群将获得其第一个密钥对，以及尚缺的自动生成密码。</translation>
+    </message>
+    <message>
+        <source>restarts to join the group of indexers</source>
+        <translation>将重启以加入索引器组</translation>
+    </message>
+    <message>
+        <source>The server runs, but has failed to join the group of indexers</source>
+        <translation>服务器在运行，但未能加入索引器组</translation>
+    </message>
+    <message>
+        <source>Searches through this node find nothing, and the events that it stores are not indexed</source>
+        <translation>通过此节点搜索找不到任何结果，且它存储的事件不会被索引</translation>
     </message>
 </context>
 <context>

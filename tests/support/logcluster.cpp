@@ -219,6 +219,18 @@ void LogCluster::logStartupOfNodeRoles(const NodePlan &node)
         logActiveOrStandbyReceiver(node.id);
 }
 
+void LogCluster::loseJoinOfIndexerGroup(const QString &node)
+{
+    QByteArrayList lines = log(node).split('\n');
+    lines.removeIf([](const QByteArray &line) {
+        return line.contains("Indexing Initialized") || line.contains("shard mapping");
+    });
+    replaceInLog(node, log(node), lines.join('\n'));
+    add(node, u"INFO"_s, u"a.AnalyticsClusterManagerImpl"_s,
+        u"Local member joining the group - __ANALYTICS_INDEXING_GROUP__"_s);
+    add(node, u"INFO"_s, u"a.AnalyticsDataServiceImpl"_s, u"Current Node Data Purging: No"_s);
+}
+
 void LogCluster::logActiveOrStandbyReceiver(const QString &node)
 {
     if (m_activeReceiver.isEmpty())

@@ -40,6 +40,9 @@ public:
     /// `droppedIndexers` are listed as "null", as a real server lists nodes that have left the
     /// cluster.
     void logShardMapping(const QStringList &droppedIndexers = {});
+    /// Gives `node` the log of a start in which another node has overwritten its entry in the
+    /// group.
+    void loseJoinOfIndexerGroup(const QString &node);
     /// Advances the simulated time that appears in the log timestamps. Writing a log line also
     /// advances it by one second.
     void advanceClock(std::chrono::seconds duration) { m_elapsedSeconds += int(duration.count()); }

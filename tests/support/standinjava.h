@@ -47,6 +47,7 @@ public:
     /// Two more failures do not use this function. To cause one, create a file with its name in the
     /// installation folder, and write the number of affected starts into the file:
     /// - "dropouts": The server logs that its index shard is assigned to no cluster member.
+    /// - "lost-joins": The server begins to join the group of indexers, and logs no shards.
     /// - "leaderless-starts": The server hangs while it looks for the leader of its cluster group.
     void injectServerFailure(const QString &faultName, const QString &home) const;
     /// Lets all Spark masters report no application, until `stopCount` servers have stopped.

@@ -332,6 +332,9 @@ def serve(properties):
         await_partner(home)
     if os.path.exists(os.path.join(home, 'dropouts')):
         log_shards(home, own_address)
+    if count_down(home, 'lost-joins'):
+        log(home, 'org.wso2.carbon.analytics.dataservice.core.clustering.AnalyticsClusterManagerImpl',
+            'Local member joining the group - __ANALYTICS_INDEXING_GROUP__')
     log_roles(home, properties)
     record_event('+' + home)
     with open(member_file, 'w', encoding='utf-8') as target:

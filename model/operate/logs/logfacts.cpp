@@ -293,6 +293,9 @@ const LogLinePattern kLogLinePatterns[] = {
      nullptr, recordGroupLeader},
     {"AnalyticsClusterManagerImpl", "^Checking for leader of the Group : __ANALYTICS", nullptr,
      recordWaitForGroupLeader},
+    {"AnalyticsClusterManagerImpl",
+     "^Local member joining the group - __ANALYTICS_INDEXING_GROUP__",
+     &LogFacts::indexerGroupJoinLine},
     {"AnalyticsClusterManagerImpl", R"(^Member Removed Event : Member \[([^\]]*)\]:(\d+))", nullptr,
      forgetLeaderIfItLeft},
 

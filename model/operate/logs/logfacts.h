@@ -97,6 +97,7 @@ struct LogFacts {
     LogFact standbyReconnection;
 
     LogFact eventStoresStartedLine;
+    LogFact indexerGroupJoinLine;    ///< The line with which any node begins to join the indexers.
     LogFact indexingMode;            ///< The value is "No" if this node does not index.
     LogFact indexId;                 ///< The index node ID of this node.
     LogFact shardOwnersLogLine;      ///< The last log line that lists the index shards' owners.

@@ -311,7 +311,7 @@ bool completesServerStart(const NodeAction &action)
            std::holds_alternative<RejoinIndexer>(action);
 }
 
-/// Returns the ID of an indexer node that is running but has dropped out of the cluster's group of
+/// Returns the ID of a node that is running but is missing from the cluster's group of
 /// indexers. Returns an empty string if there is none.
 ///
 /// Reads the logs of all indexers and of `observerNodes`. Pass recently started nodes as

@@ -81,8 +81,8 @@ private:
 /// Returns the error for a running node that is not in the same cluster as the node `member`.
 NodeFailure notInClusterFailure(const QString &member);
 
-/// Restarts each running indexer that has dropped out of the cluster's group of indexers, one at a
-/// time (facts: clustering, analytics groups). Such indexers are found in the logs of the indexers
+/// Restarts each running node that is missing from the cluster's group of indexers, one at a
+/// time (facts: clustering, analytics groups). Such nodes are found in the logs of the indexers
 /// and of the nodes `observerNodes`.
 ///
 /// If two restarts do not help, the node is marked as failed, but its files are not rolled back.

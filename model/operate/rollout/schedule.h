@@ -50,7 +50,7 @@ struct RestartServer {
     /// True for the first receiver if the second one restarts later, which makes it active again.
     bool awaitsTakeover = false;
 };
-/// An action that restarts an indexer node that has dropped out of the cluster's group of indexers.
+/// An action that restarts a node that is missing from the cluster's group of indexers.
 /// No files change. The action is never scheduled in advance; the deployment runs it when it
 /// detects the dropout.
 struct RejoinIndexer {};

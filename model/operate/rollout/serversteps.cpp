@@ -71,7 +71,7 @@ struct StepCommandVisitor {
     {
         return {node,
                 {u"restart"_s},
-                Text::tr("restarts to join the other indexers"),
+                Text::tr("restarts to join the group of indexers"),
                 DeploymentStep::Reached};
     }
     StepCommand operator()(const RestoreFiles &action) const

@@ -142,6 +142,7 @@ constexpr Explanation kExplanations[] = {
               ErrorSubject::UnknownError),
      isOnAnyNode},
     {"index.dropped"_L1, "index.shards index.not-indexed"_L1, isOnAnyNode},
+    {"index.dropped"_L1, "index.outdated"_L1, isOnSameNode},
     {kAbsentServerIssues, "index.shards index.not-indexed"_L1, isOnNodeWithRole<Role::Indexer>},
     {kAbsentServerIssues, "spark.no-master spark.unusable"_L1, isOnNodeWithRole<Role::Analyzer>},
     {kAbsentServerIssues, "ha.none-stores"_L1, isOnNodeWithRole<Role::Receiver>},

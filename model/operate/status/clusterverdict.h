@@ -15,7 +15,7 @@
 
 namespace das {
 
-/// The IDs of two search index issues that a deployment checks for: an indexer has dropped out of
+/// The IDs of two search index issues that a deployment checks for: a node is missing from
 /// the group of indexers, and index shards have no running owner.
 inline constexpr QLatin1StringView kDroppedIndexerIssueId{"index.dropped"};
 inline constexpr QLatin1StringView kUnownedShardsIssueId{"index.shards"};

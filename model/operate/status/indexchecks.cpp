@@ -95,8 +95,23 @@ void checkIndexingMatchesRole(const LogCheckInput &input)
                        Text::tr("Restart it with the start command from the runbook"));
 }
 
-void checkIndexerHasNotDroppedOut(const LogCheckInput &input)
+/// Returns true if the server has started without becoming a member of the group of indexers, which
+/// nodes of all roles join. Only a member logs its indexing mode (facts: clustering, lost join).
+bool hasMissedIndexerGroup(const LogCheckInput &input)
 {
+    const LogFacts &facts = input.facts();
+    return facts.indexerGroupJoinLine.isKnown() && facts.eventStoresStartedLine.isKnown() &&
+           !facts.indexingMode.isKnown() && !input.isStarting();
+}
+
+void checkNodeIsInIndexerGroup(const LogCheckInput &input)
+{
+    if (hasMissedIndexerGroup(input)) {
+        input.addIssue(input.facts().indexerGroupJoinLine.place,
+                       Text::tr("The server runs, but has failed to join the group of indexers"),
+                       Text::tr("Restart this server"));
+        return;
+    }
     if (!isIndexer(input) || input.facts().indexingMode.value == "No"_L1)
         return;
     if (const IndexerGroupState group = currentIndexerGroupState(input);
@@ -179,12 +194,19 @@ void checkShardsHaveOwners(const LogCheckInput &input)
             Text::tr("Start or restart the indexers, one after another"));
 }
 
-/// Reports a node that serves searches with an assignment in which shards have no owner, although
-/// the other nodes know one. Each node searches with its own assignment (facts: clustering,
-/// merges).
+/// Reports a node that has no assignment of shards, or that serves searches with one in which
+/// shards have no owner, although the other nodes know one. Each node searches and indexes with its
+/// own assignment (facts: clustering, merges).
 void checkOwnShardMapping(const LogCheckInput &input)
 {
     const LogFacts &facts = input.facts();
+    if (hasMissedIndexerGroup(input) && facts.shards.isEmpty()) {
+        input.addIssue(facts.indexerGroupJoinLine.place,
+                       Text::tr("Searches through this node find nothing, and the events "
+                                "that it stores are not indexed"),
+                       Text::tr("Restart this server"));
+        return;
+    }
     const auto count = std::ranges::count_if(facts.shards, [](const QList<ShardOwner> &owners) {
         return std::ranges::all_of(owners, &QString::isEmpty, &ShardOwner::address);
     });
@@ -223,7 +245,7 @@ void checkShardOwnersAreInPlan(const LogCheckInput &input)
 
 constexpr LogCheck kIndexChecks[] = {
     {"index.role", Severity::Error, checkIndexingMatchesRole},
-    {kDroppedIndexerIssueId.data(), Severity::Error, checkIndexerHasNotDroppedOut},
+    {kDroppedIndexerIssueId.data(), Severity::Error, checkNodeIsInIndexerGroup},
     {kUnownedShardsIssueId.data(), Severity::Error, checkShardsHaveOwners, true},
     {"index.outdated", Severity::Error, checkOwnShardMapping},
     {"index.former-owner", Severity::Warning, checkShardOwnersAreInPlan},

@@ -643,6 +643,7 @@ run_server_checks() {
 }
 
 check_log_for_damage() {
+    check_indexer_group
     if has_role receiver; then
         check_event_stores
     fi
@@ -679,6 +680,7 @@ print_signs() {
     with_lines "$(print_logs_of_run)" grep -a -h -o -s -E \
         -e 'Starting WSO2 Carbon|WSO2 Carbon started in|Became CEP HA (Active|Passive)|this IndexWriter is closed' \
         -e 'Exception processing: .*RemoteMemberIndexCommunicator' \
+        -e 'joining the group - __ANALYTICS_INDEXING_GROUP__|Indexing Initialized|Node Data Purging|Data purging is' \
         -e 'EventStoreDeployer.* (Error while deploying file|Unable to deploy the event store) ?: ?[^ ]+[.]xml' \
         -e '(Deployed|Undeployed) successfully analytics event store ?: ?[^ ]+' \
         -e 'Started SPARK MASTER in spark://[^ ]+ with webUI port : [0-9]+' -- |
@@ -713,6 +715,16 @@ check_event_stores() {
         result ok event-store "No event store has failed to deploy."
     else
         result unknown event-store "The oldest log of this run is gone, so an event store may have failed to deploy."
+    fi
+}
+
+# Nodes of all roles join this group, before they log a line about purging (facts: clustering, lost join).
+check_indexer_group() {
+    if find_sign 'Indexing Initialized'; then
+        result ok index-group "The server has joined the group of indexers."
+    elif find_sign __ANALYTICS_INDEXING_GROUP__ && { find_sign 'Data Purging' || find_sign 'Data purging'; }; then
+        result FAILED index-group "The server has failed to join the group of indexers, so searches miss events. After" \
+            "the cure, the events that it has stored must be indexed again."
     fi
 }
 

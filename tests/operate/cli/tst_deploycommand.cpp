@@ -249,6 +249,7 @@ private slots:
         DAS_RUN_STEP(deploy_and_undo_fail_if_the_diagnosis_has_an_error());
         DAS_RUN_STEP(deploy_fails_if_a_server_has_not_finished_its_start());
         DAS_RUN_STEP(dry_run_says_what_the_pause_loses());
+        DAS_RUN_STEP(node_whose_join_of_the_indexer_group_is_lost_is_restarted());
         DAS_RUN_STEP(indexer_that_drops_out_of_the_indexer_group_is_restarted());
         DAS_RUN_STEP(indexer_that_never_rejoins_is_reported_and_keeps_its_new_files());
         DAS_RUN_STEP(resumed_deployment_restarts_the_indexer_again());
@@ -320,6 +321,15 @@ private:
         QVERIFY2(dryRun.err.contains("All servers stop together") &&
                      dryRun.err.simplified().contains("The counts of the last minute are lost"),
                  (dryRun.out + dryRun.err).constData());
+    }
+
+    void node_whose_join_of_the_indexer_group_is_lost_is_restarted()
+    {
+        simulateServerStartupFault(u"lost-joins"_s, 1);
+        const test::CliRun run = deployWithDatabaseUser(u"joining"_s);
+        QVERIFY2(run.exitCode == ExitDone && run.out.contains("dropped out of the group"),
+                 (run.out + run.err).constData());
+        QCOMPARE(m_firstNodeStartCount, 2);
     }
 
     void indexer_that_drops_out_of_the_indexer_group_is_restarted()

@@ -466,6 +466,22 @@ private slots:
                  QStringList{u"dashboard index.outdated"_s});
     }
 
+    void node_of_any_role_that_has_missed_the_indexer_group_is_reported()
+    {
+        const ClusterPlan plan = sevenNodePlan();
+        for (const NodePlan &node : plan.nodes) {
+            LogCluster cluster(plan);
+            cluster.startAll();
+            cluster.loseJoinOfIndexerGroup(node.id);
+            QCOMPARE(errorsAndWarnings(verdictsFromLogs(plan, cluster)),
+                     (QStringList{node.id + u" index.dropped"_s, node.id + u" index.outdated"_s}));
+            cluster.stop(node.id);
+            cluster.start(node.id);
+            QCOMPARE(errorsAndWarnings(verdictsFromLogs(plan, cluster)).filter(u"index."_s),
+                     QStringList());
+        }
+    }
+
     void dropped_indexer_is_found_in_logs_that_begin_after_the_start()
     {
         const ClusterPlan plan = sevenNodePlan();

@@ -239,6 +239,9 @@ void addIncidentsOfNodes()
         "no indexer", "ok ok failing ok ok",
         "error start.stopped +index.shards, error start.stopped",
         [](ObservedCluster &cluster) { cluster.stoppedNodes = {u"indexer1"_s, u"indexer2"_s}; });
+    addIncident(
+        "lost join", "ok ok failing ok ok", "error index.dropped +index.outdated",
+        [](ObservedCluster &cluster) { cluster.logs.loseJoinOfIndexerGroup(u"dashboard"_s); });
     addIncident("killed receiver", "ok ok ok ok ok", "error start.stopped, warning events.failover",
                 [](ObservedCluster &cluster) {
                     cluster.logs.kill(u"receiver1"_s);

@@ -208,6 +208,19 @@ private slots:
         VERIFY_RUN(run(u"status"_s), 0, "No event store has failed");
     }
 
+    void lost_join_of_the_indexer_group_is_reported_for_any_role()
+    {
+        m_fixture->node.roles = Role::Dashboard;
+        QCOMPARE(installNewBundle().exitCode, 0);
+        setServerBehavior("echo 'Local member joining the group - __ANALYTICS_INDEXING_GROUP__'\n"
+                          "echo 'Current Node Data Purging: No'\n"
+                          "echo 'WSO2 Carbon started in 1 sec'\n");
+        VERIFY_RUN(start(), 1, "[index-group]");
+        VERIFY_RUN(run(u"status"_s), 1, "failed to join the group of indexers");
+        appendToLog("Indexing Initialized: CLUSTERED {} | Current Node Indexing: No\n");
+        VERIFY_RUN(run(u"status"_s), 0, "has joined the group of indexers");
+    }
+
     void undo_keeps_the_steps_for_the_running_server()
     {
         QCOMPARE(installNewBundle().exitCode, 0);
