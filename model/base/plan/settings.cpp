@@ -1,5 +1,6 @@
 #include "base/plan/settings.h"
 
+#include "base/plan/sampleplan.h"
 #include "base/plan/settingaccessors.h"
 #include "base/plan/timezones.h"
 

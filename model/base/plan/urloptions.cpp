@@ -1,5 +1,7 @@
 #include "base/plan/urloptions.h"
 
+#include "base/support/literals.h"
+
 #include <QStringList>
 
 namespace das {
