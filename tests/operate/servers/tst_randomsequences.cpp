@@ -271,9 +271,12 @@ class TestRandomSequences : public QObject {
         whenDone();
     }
 
-    /// Verifies that node.sh has named exactly the values that differ on the node in `after`.
+    /// Verifies that node.sh has named exactly the values that differ on the node in `after`. It
+    /// need not name those of a node's first configuration.
     void verifyNamedByScript(size_t index, const Values &after) const
     {
+        if (current(index).id.isEmpty() && m_output.contains("its first configuration"))
+            return;
         for (const ValueChange &change : valueChanges(current(index).values, after)) {
             const QByteArray start = "  " + change.label + ": ";
             const QString values =
