@@ -163,8 +163,11 @@ delete_unchanged_pack() {
 
 # Another node on this disk may have taken the space that has just become free. An empty file then serves as the mark.
 mark_pack_as_incomplete() {
-    sed '1s/.*/incomplete/' "$state_folder/unpacked" >"$state_folder/unpacked.tmp" && mv -f -- "$state_folder/unpacked.tmp" "$state_folder/unpacked" ||
+    if sed '1s/.*/incomplete/' "$state_folder/unpacked" >"$state_folder/unpacked.tmp"; then
+        mv -f -- "$state_folder/unpacked.tmp" "$state_folder/unpacked"
+    else
         true >"$state_folder/unpacked"
+    fi
 }
 
 delete_product() {
