@@ -102,9 +102,12 @@ QList<ValueChange> valueChanges(const Values &before, const Values &after)
     const auto valueOr = [](const QString &value, const QString &word) {
         return value.isEmpty() ? word : value;
     };
+    const auto heapSize = [](const Values &values) { // No plan of this test sets the pack's size.
+        return values.heapSize == "1024m"_L1 ? u"not set"_s : values.heapSize;
+    };
     return {{"Days to keep events", "Days to keep events", valueOr(before.days, u"forever"_s),
              valueOr(after.days, u"forever"_s)},
-            {"Heap size", "Heap size", before.heapSize, after.heapSize},
+            {"Heap size", "Heap size", heapSize(before), heapSize(after)},
             {"Database user", "Database user", valueOr(before.user, u"none"_s),
              valueOr(after.user, u"none"_s)},
             {"Database password", "The database password changes.", before.databasePassword,
@@ -277,8 +280,19 @@ class TestRandomSequences : public QObject {
     {
         if (current(index).id.isEmpty() && m_output.contains("its first configuration"))
             return;
-        for (const ValueChange &change : valueChanges(current(index).values, after)) {
-            const QByteArray start = "  " + change.label + ": ";
+        // Without the words of a sender, as in a removal, the script names the sizes in the files.
+        const Values &before = current(index).values;
+        const bool namesSizesInFiles =
+            before.heapSize != after.heapSize &&
+            m_output.contains(
+                u"  Heap size: %1 -> %2"_s.arg(before.heapSize, after.heapSize).toUtf8());
+        for (const ValueChange &change : valueChanges(before, after)) {
+            const bool isHeapSize = change.label == "Heap size";
+            if (isHeapSize && namesSizesInFiles)
+                continue;
+            const QByteArray owner =
+                isHeapSize ? " (" + node(index).id.toUtf8() + ')' : QByteArray();
+            const QByteArray start = "  " + change.label + owner + ": ";
             const QString values =
                 change.isSecret ? u"changes"_s : change.before + u" -> "_s + change.after;
             QVERIFY2(change.before == change.after ? !m_output.contains(start)
@@ -418,7 +432,8 @@ class TestRandomSequences : public QObject {
                 announced.append(u"key-change"_s);
         }
         for (const QString &name : {u"key-change"_s, u"password-change"_s, u"service-password"_s})
-            QCOMPARE(m_output.contains("--accept " + name.toUtf8()), announced.contains(name));
+            QCOMPARE(m_output.contains("install with --accept " + name.toUtf8()),
+                     announced.contains(name));
         QCOMPARE(
             runShell(
                 u"cd \"$1\"; for zip in *.zip; do unzip -q $zip -d ${zip%.zip}; done; chown -R daemon: ."_s,
