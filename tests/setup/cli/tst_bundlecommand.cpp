@@ -125,7 +125,8 @@ private slots:
         QVERIFY2(run.err.contains("contains the files of another plan, " + firstPlanFile.toUtf8()),
                  run.err.constData());
         QCOMPARE(snapshotTree(path(u"out"_s)), filesBefore);
-        QCOMPARE(readFile(secondPlanFile).value(), secondPlan); // It would name a new key pair.
+        // The refusal comes before a key pair is created and entered in the plan file.
+        QCOMPARE(readFile(secondPlanFile).value(), secondPlan);
 
         // The plan now records that its passwords exist, so a copy of it needs them.
         for (const QString &name : {u"copy.dasplan"_s, u"moved.dasplan"_s})
