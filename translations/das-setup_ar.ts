@@ -6467,8 +6467,8 @@
         <translation>لا تزال خارج مجموعة المفهرسات بعد إعادة تشغيلها مرتين، لذا قد تُغفل عمليات البحث بعض الأحداث</translation>
     </message>
     <message>
-        <source>restarted, because it had dropped out of the group of indexers</source>
-        <translation>أعيد تشغيلها لأنها خرجت من مجموعة المفهرسات</translation>
+        <source>restarted, because it was not in the group of indexers</source>
+        <translation>أعيد تشغيلها لأنها لم تكن في مجموعة المفهرسات</translation>
     </message>
     <message>
         <source>All nodes must use the same value.</source>

@@ -6415,8 +6415,8 @@
         <translation>Er ist auch nach zwei Neustarts nicht in der Gruppe der Indexer, daher können in Suchergebnissen Ereignisse fehlen</translation>
     </message>
     <message>
-        <source>restarted, because it had dropped out of the group of indexers</source>
-        <translation>neu gestartet, da er aus der Gruppe der Indexer herausgefallen war</translation>
+        <source>restarted, because it was not in the group of indexers</source>
+        <translation>neu gestartet, da er nicht in der Gruppe der Indexer war</translation>
     </message>
     <message>
         <source>All nodes must use the same value.</source>

@@ -6415,8 +6415,8 @@
         <translation>Tras dos reinicios sigue fuera del grupo de indexadores, por lo que las búsquedas pueden omitir eventos</translation>
     </message>
     <message>
-        <source>restarted, because it had dropped out of the group of indexers</source>
-        <translation>se reinició porque había salido del grupo de indexadores</translation>
+        <source>restarted, because it was not in the group of indexers</source>
+        <translation>se reinició porque no estaba en el grupo de indexadores</translation>
     </message>
     <message>
         <source>All nodes must use the same value.</source>

@@ -6415,8 +6415,8 @@
         <translation>Continua fora do grupo de indexadores após duas reinicializações, por isso as pesquisas podem omitir eventos</translation>
     </message>
     <message>
-        <source>restarted, because it had dropped out of the group of indexers</source>
-        <translation>reiniciado, porque havia saído do grupo de indexadores</translation>
+        <source>restarted, because it was not in the group of indexers</source>
+        <translation>reiniciado, porque não estava no grupo de indexadores</translation>
     </message>
     <message>
         <source>All nodes must use the same value.</source>

@@ -6402,8 +6402,8 @@
         <translation>重启两次后仍不在索引器组中，因此搜索可能遗漏事件</translation>
     </message>
     <message>
-        <source>restarted, because it had dropped out of the group of indexers</source>
-        <translation>因脱离索引器组而已重启</translation>
+        <source>restarted, because it was not in the group of indexers</source>
+        <translation>因不在索引器组中而已重启</translation>
     </message>
     <message>
         <source>All nodes must use the same value.</source>

@@ -258,7 +258,7 @@ class DeployedPair(SmallCluster):
         output = self.deploy()
         unchanged_servers = {node: process for node, process in self.servers().items() if node in PAIR and before[node] == process}
         expect('only the removed server stopped, unless an indexer had dropped out',
-               tuple(self.servers()) == PAIR and (len(unchanged_servers) == 2 or 'dropped out' in output), (before, self.servers()))
+               tuple(self.servers()) == PAIR and (len(unchanged_servers) == 2 or 'was not in the group' in output), (before, self.servers()))
         self.expect_original_files(self.hosts['node3'].home)
         self.expect_running(*PAIR)
 

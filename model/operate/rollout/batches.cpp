@@ -308,7 +308,7 @@ bool completesServerStart(const NodeAction &action)
     if (const auto *start = std::get_if<StartServer>(&action))
         return !start->isFirstClusterMember;
     return std::holds_alternative<RestartServer>(action) ||
-           std::holds_alternative<RejoinIndexer>(action);
+           std::holds_alternative<RejoinIndexGroup>(action);
 }
 
 /// Returns the ID of a node that is running but is missing from the cluster's group of
@@ -316,7 +316,7 @@ bool completesServerStart(const NodeAction &action)
 ///
 /// Reads the logs of all indexers and of `observerNodes`. Pass recently started nodes as
 /// `observerNodes`, because their logs have the newest member list.
-QString findIndexerMissingFromCluster(Rollout &run, const QStringList &observerNodes)
+QString findNodeOutsideIndexGroup(Rollout &run, const QStringList &observerNodes)
 {
     QStringList nodes = run.nodeIds();
     nodes.removeIf([&](const QString &node) {
@@ -367,35 +367,34 @@ NodeFailure notInClusterFailure(const QString &member)
                      "started with older files")};
 }
 
-void rejoinDroppedIndexers(Rollout &run, const QStringList &observerNodes)
+void rejoinIndexGroup(Rollout &run, const QStringList &observerNodes)
 {
-    constexpr int kMaxIndexerRestarts = 2;
+    constexpr int kMaxRestarts = 2;
     QHash<QString, int> restartCounts;
     while (run.result.status == DeploymentResult::Status::Done) {
-        const QString indexer = findIndexerMissingFromCluster(run, observerNodes);
-        if (indexer.isEmpty())
+        const QString node = findNodeOutsideIndexGroup(run, observerNodes);
+        if (node.isEmpty())
             break;
         // A start has no permission to stop a server that was running. The diagnosis names it.
-        if (run.operation == HostOperation::Start &&
-            run.stateWhenScheduled.find(indexer)->isRunning())
+        if (run.operation == HostOperation::Start && run.stateWhenScheduled.find(node)->isRunning())
             break;
         if (run.stopRequest() != StopRequest::None) {
             run.result.status = DeploymentResult::Status::Stopped;
             break;
         }
-        if (++restartCounts[indexer] > kMaxIndexerRestarts) {
-            run.fail(indexer, {Text::tr("It is still not in the group of indexers after two "
-                                        "restarts, so searches may miss events"),
-                               fullStopAdvice()});
+        if (++restartCounts[node] > kMaxRestarts) {
+            run.fail(node, {Text::tr("It is still not in the group of indexers after two "
+                                     "restarts, so searches may miss events"),
+                            fullStopAdvice()});
             break;
         }
-        const NodeStep step{indexer, RejoinIndexer{}};
+        const NodeStep step{node, RejoinIndexGroup{}};
         const NodeOutput output = runStepsInParallel(run, {step}).first();
         recordStepResult(run, step, output);
         run.eventPorts.open();
         if (!output.failure)
-            run.progressForNode(indexer).message =
-                Text::tr("restarted, because it had dropped out of the group of indexers");
+            run.progressForNode(node).message =
+                Text::tr("restarted, because it was not in the group of indexers");
     }
 }
 
@@ -459,7 +458,7 @@ void runBatch(Rollout &run, const StepBatch &batch)
     else if (hasFailed && std::holds_alternative<InstallFiles>(batch.first().action))
         revertInstallation(run, batch, outputs);
     if (std::holds_alternative<RestartServer>(batch.first().action))
-        rejoinDroppedIndexers(run, nodesOfBatch(batch));
+        rejoinIndexGroup(run, nodesOfBatch(batch));
 }
 
 Result<> changeNodes(Rollout &run)
@@ -484,7 +483,7 @@ Result<> changeNodes(Rollout &run)
     run.isPaused = false;
     run.eventPorts.openAll();
     if (run.schedule.resumesOperation)
-        rejoinDroppedIndexers(run, run.nodeIds());
+        rejoinIndexGroup(run, run.nodeIds());
     run.hasMadeAllChanges =
         run.schedule.hasSteps && run.result.status == DeploymentResult::Status::Done;
     return {};

@@ -135,7 +135,7 @@ Result<> diagnoseCluster(Rollout &run)
     if (run.schedule.batches.isEmpty() ||
         std::ranges::none_of(run.diagnosis.nodes, hasIndexerLeftCluster))
         return {};
-    rejoinDroppedIndexers(run, run.nodeIds());
+    rejoinIndexGroup(run, run.nodeIds());
     inspectAndDiagnose();
     return {};
 }

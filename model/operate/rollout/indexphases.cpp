@@ -172,7 +172,7 @@ Result<> repairIndex(Rollout &run)
 {
     if (!reindexesAtEnd(run))
         return {};
-    rejoinDroppedIndexers(run, run.nodeIds());
+    rejoinIndexGroup(run, run.nodeIds());
     if (!run.canContinue())
         return {};
     run.refresh(run.nodeIds());

@@ -86,7 +86,7 @@ NodeFailure notInClusterFailure(const QString &member);
 /// and of the nodes `observerNodes`.
 ///
 /// If two restarts do not help, the node is marked as failed, but its files are not rolled back.
-void rejoinDroppedIndexers(Rollout &run, const QStringList &observerNodes);
+void rejoinIndexGroup(Rollout &run, const QStringList &observerNodes);
 
 /// Appends `lines` to the history of each locked node. A node that fails is left out, because the
 /// record of any one node suffices.

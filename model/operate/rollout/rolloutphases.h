@@ -73,7 +73,7 @@ Result<> checkRunningNodesFormOneCluster(Rollout &run);
 /// tested.
 Result<> createDatabases(Rollout &run);
 /// Diagnoses the cluster after a deployment. If the deployment has changed anything, it also
-/// restarts the indexers that have dropped out of their cluster group.
+/// restarts the nodes that are not in the group of indexers.
 Result<> diagnoseCluster(Rollout &run);
 /// Performs the final check of a deployment. Marks a node as joined if the server logs show that it
 /// is a cluster member. Marks it as failed if its server is stopped or its search index shards are

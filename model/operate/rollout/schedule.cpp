@@ -287,7 +287,7 @@ bool stopsServer(const NodeAction &action)
 {
     return std::holds_alternative<StopServer>(action) ||
            std::holds_alternative<RestartServer>(action) ||
-           std::holds_alternative<RejoinIndexer>(action) ||
+           std::holds_alternative<RejoinIndexGroup>(action) ||
            std::holds_alternative<RemoveNode>(action);
 }
 

@@ -53,7 +53,7 @@ struct RestartServer {
 /// An action that restarts a node that is missing from the cluster's group of indexers.
 /// No files change. The action is never scheduled in advance; the deployment runs it when it
 /// detects the dropout.
-struct RejoinIndexer {};
+struct RejoinIndexGroup {};
 /// An action that undoes all file changes made after the backup `restoreTo`. It neither stops nor
 /// restarts the server.
 struct RestoreFiles {
@@ -71,7 +71,7 @@ struct RemoveNode {
 };
 
 using NodeAction = std::variant<LockNode, InstallFiles, StartServer, StopServer, RestartServer,
-                                RejoinIndexer, RestoreFiles, RemoveNode>;
+                                RejoinIndexGroup, RestoreFiles, RemoveNode>;
 
 /// Returns the `restoreTo` member of `action`, which names the newest backup that is not undone.
 /// Returns an empty string if the action restores no files.

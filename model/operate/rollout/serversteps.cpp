@@ -67,7 +67,7 @@ struct StepCommandVisitor {
                 .progressAfterwards = DeploymentStep::Restored,
                 .restores = true};
     }
-    StepCommand operator()(const RejoinIndexer & /*action*/) const
+    StepCommand operator()(const RejoinIndexGroup & /*action*/) const
     {
         return {node,
                 {u"restart"_s},

@@ -327,7 +327,7 @@ private:
     {
         simulateServerStartupFault(u"lost-joins"_s, 1);
         const test::CliRun run = deployWithDatabaseUser(u"joining"_s);
-        QVERIFY2(run.exitCode == ExitDone && run.out.contains("dropped out of the group"),
+        QVERIFY2(run.exitCode == ExitDone && run.out.contains("was not in the group"),
                  (run.out + run.err).constData());
         QCOMPARE(m_firstNodeStartCount, 2);
     }
@@ -337,7 +337,7 @@ private:
         simulateServerStartupFault(u"dropouts"_s, 1);
         const test::CliRun successfulRun = deployWithDatabaseUser(u"fourth"_s);
         QVERIFY2(successfulRun.exitCode == ExitDone &&
-                     successfulRun.out.contains("dropped out of the group"),
+                     successfulRun.out.contains("was not in the group"),
                  (successfulRun.out + successfulRun.err).constData());
         QCOMPARE(m_firstNodeStartCount, 2);
     }
