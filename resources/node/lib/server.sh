@@ -725,6 +725,8 @@ check_indexer_group() {
     elif find_sign __ANALYTICS_INDEXING_GROUP__ && { find_sign 'Data Purging' || find_sign 'Data purging'; }; then
         result FAILED index-group "The server has failed to join the group of indexers, so searches miss events. After" \
             "the cure, the events that it has stored must be indexed again."
+    elif ! has_whole_log; then
+        result unknown index-group "The oldest log of this run is gone, so the server may have failed to join the group of indexers."
     fi
 }
 

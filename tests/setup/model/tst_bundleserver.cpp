@@ -217,6 +217,8 @@ private slots:
                           "echo 'WSO2 Carbon started in 1 sec'\n");
         VERIFY_RUN(start(), 1, "[index-group]");
         VERIFY_RUN(run(u"status"_s), 1, "failed to join the group of indexers");
+        createOwnFile(kLog, "A line of the next day\n");
+        VERIFY_RUN(run(u"status"_s), 0, "may have failed to join the group of indexers");
         appendToLog("Indexing Initialized: CLUSTERED {} | Current Node Indexing: No\n");
         VERIFY_RUN(run(u"status"_s), 0, "has joined the group of indexers");
     }
