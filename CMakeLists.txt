@@ -18,10 +18,16 @@ include(packaging/compiler.cmake)
 # Each object of a unity build instantiates the same templates of Qt again, which takes seconds. So each library is compiled as one
 # object. A very large target overrides this with its own UNITY_BUILD_BATCH_SIZE.
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 0)
+set(CMAKE_UNITY_BUILD_RELOCATABLE ON) # Lets ccache share objects between checkouts.
 
 find_program(CCACHE ccache)
 if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
     set(CMAKE_CXX_COMPILER_LAUNCHER ${CCACHE})
+    # ccache does not recognize GCC behind a script named c++. For an unknown compiler, it rebuilds the precompiled headers in each
+    # checkout, and with them all objects.
+    if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+        list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_COMPILERTYPE=gcc)
+    endif()
 endif()
 
 # Release builds are hardened. Qt requires position-independent code in every build type.

@@ -4,8 +4,7 @@
 . packaging/buildtools.sh
 . packaging/resources.sh
 
-# These settings let ccache work with precompiled headers. It reuses its results only in a checkout with the same path, because the
-# sources that CMake generates for a unity build contain absolute paths.
+# These settings let ccache work with precompiled headers, and reuse its results in another checkout.
 export CCACHE_BASEDIR="$PWD" CCACHE_DEPEND=1
 export CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime,locale
 

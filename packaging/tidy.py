@@ -48,7 +48,7 @@ def read_units(gcc_folder: str) -> list[Unit]:
             is_usable = "-fdelayed-template-parsing" not in command and not file.startswith(header[1])
             command = command.replace(header[0], f" -include-pch {clang_header_for(header[1])}" if is_usable else "")
         command = command.replace(" -Werror", "") + f" -Wno-unknown-warning-option --gcc-install-dir={gcc_folder}"
-        units.append(Unit([Path(name) for name in names], file, command))
+        units.append(Unit([ROOT / name for name in names], file, command))
     return units
 
 

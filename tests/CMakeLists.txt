@@ -1,4 +1,8 @@
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
+# Qt defines the paths of the checkout for QFINDTESTDATA(), which no test uses. They would keep ccache from sharing objects between checkouts.
+get_target_property(definitions Qt6::Test INTERFACE_COMPILE_DEFINITIONS)
+list(FILTER definitions EXCLUDE REGEX "^QT_TESTCASE_")
+set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS "${definitions}")
 
 # The tests are compiled without optimization and hardening to save build time. The code under test keeps its release flags.
 # The prefix SHELL: stops CMake from dropping -U_FORTIFY_SOURCE as a duplicate of the earlier option.
@@ -31,13 +35,15 @@ add_library(das_testbase STATIC
     support/faultserver.cpp
     support/networksandbox.cpp
     support/keyringsession.cpp
+    support/programs.cpp
     support/serverprocess.cpp
     support/stock.cpp
     support/tracedrun.cpp
 )
 target_link_libraries(das_testbase PUBLIC das_testheaders PRIVATE das_options das_localserver)
 target_compile_definitions(das_testbase PRIVATE
-    DAS_SOURCE_DIR="${PROJECT_SOURCE_DIR}" DAS_TEST_DIR="${CMAKE_CURRENT_SOURCE_DIR}")
+    DAS_SOURCE_DIR="${PROJECT_SOURCE_DIR}" DAS_TEST_DIR="${CMAKE_CURRENT_SOURCE_DIR}"
+    DAS_SETUP_PROGRAM="$<TARGET_FILE:das-setup>" DAS_SETUP_WIZARD_PROGRAM="$<TARGET_FILE:das-setup-wizard>")
 
 # Test helpers for documents, product packs and installation folders.
 add_library(das_testpacks STATIC
@@ -111,7 +117,7 @@ target_link_libraries(das_guitestsupport PUBLIC das_testcli das_wizard_setup PRI
 qt_generate_moc(support/wizarddriver.h moc_wizarddriver.cpp)
 target_sources(das_guitestsupport PRIVATE moc_wizarddriver.cpp)
 target_precompile_headers(das_guitestsupport PRIVATE ${DAS_TEST_HEADERS}
-                          <QApplication> <QCheckBox> <QComboBox> <QLabel> <QLineEdit> <QPushButton> <QTableView> support/simulateduser.h)
+                          <QApplication> <QCheckBox> <QComboBox> <QLabel> <QLineEdit> <QPushButton> <QTableView> <support/simulateduser.h>)
 
 # das_list_libraries(TARGET VARIABLE) sets VARIABLE to the libraries of this project that TARGET links, directly or indirectly.
 function(das_list_libraries target variable)
@@ -163,8 +169,6 @@ function(das_add_test_program program)
     else()
         target_sources(${program} PRIVATE support/setupcommands.cpp)
     endif()
-    target_compile_definitions(${program} PRIVATE
-        DAS_SETUP_PROGRAM="$<TARGET_FILE:das-setup>" DAS_SETUP_WIZARD_PROGRAM="$<TARGET_FILE:das-setup-wizard>")
     if("das_guitestsupport" IN_LIST ARGN)
         target_precompile_headers(${program} REUSE_FROM das_guitestsupport)
         if(das_testoperate IN_LIST libraries)

@@ -6,6 +6,7 @@
 #include "support/exhaustive.h"
 #include "support/mariadbserver.h"
 #include "support/networksandbox.h"
+#include "support/programs.h"
 #include "support/resultmacros.h"
 #include "support/scenario.h"
 #include "support/standinhbase.h"
@@ -326,7 +327,7 @@ private slots:
                          jarDownloadFolder() + u'/' + kDriver))
             DAS_SKIP_MISSING_DEPENDENCY(
                 "DAS_SETUP_DRIVERS does not name the folder of the drivers");
-        const QString programFolder = QFileInfo(QStringLiteral(DAS_SETUP_PROGRAM)).path();
+        const QString programFolder = QFileInfo(test::cliProgram()).path();
         qputenv("PATH", QFile::encodeName(programFolder) + ':' + qgetenv("PATH") + ":/usr/sbin");
         qputenv(kDatabasePasswordVariable, kPassword.toUtf8());
         qputenv(kSvnPasswordVariable, kPassword.toUtf8());

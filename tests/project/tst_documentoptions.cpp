@@ -2,6 +2,7 @@
 #include "cli/frame/cli.h"
 #include "setup/rules/initialplan.h"
 #include "support/documents.h"
+#include "support/programs.h"
 #include "support/resultmacros.h"
 #include "support/testmain.h"
 
@@ -69,7 +70,7 @@ class TestDocumentOptions : public QObject {
             QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
             environment.insert(u"PATH"_s, folder.path());
             process.setProcessEnvironment(environment);
-            process.start(QStringLiteral(DAS_SETUP_PROGRAM), withPlanFile(words, folder));
+            process.start(test::cliProgram(), withPlanFile(words, folder));
         }
         // A command that prints a result has accepted its options. Some never end by themselves.
         if (process.waitForReadyRead(-1)) {

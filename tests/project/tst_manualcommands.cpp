@@ -1,6 +1,7 @@
 #include "support/configurationcopy.h"
 #include "support/documents.h"
 #include "support/localpair.h"
+#include "support/programs.h"
 #include "support/resultmacros.h"
 #include "support/serverprocess.h"
 #include "support/testmain.h"
@@ -30,7 +31,7 @@ QString blockWith(const QString &page, const QString &text)
 QByteArray runInFolder(const LocalPair &pair, const QString &commands)
 {
     return runProgram(u"sh"_s, {u"-ec"_s, u"cd \"$0\"; PATH=${1%/*}:$PATH\n"_s + commands,
-                                pair.path({}), QStringLiteral(DAS_SETUP_PROGRAM)});
+                                pair.path({}), test::cliProgram()});
 }
 
 } // namespace

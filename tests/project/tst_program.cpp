@@ -2,6 +2,7 @@
 #include "base/plan/sampleplan.h"
 #include "base/plan/secrets.h"
 #include "base/support/fileio.h"
+#include "support/programs.h"
 #include "support/testmain.h"
 
 #include <QProcess>
@@ -20,7 +21,7 @@ namespace das::tst_program {
 
 namespace {
 
-const QString kProgram = QStringLiteral(DAS_SETUP_PROGRAM);
+const QString kProgram = test::cliProgram();
 
 struct ProcessOutput {
     int exitCode = -1;

@@ -2,6 +2,7 @@
 #include "cli/frame/cli.h"
 #include "support/exhaustive.h"
 #include "support/localpair.h"
+#include "support/programs.h"
 #include "support/resultmacros.h"
 #include "support/scenario.h"
 #include "support/testmain.h"
@@ -123,7 +124,7 @@ private slots:
         const QString productFile = test::fieldCasesFolder() + u'/' + name + u"/product"_s;
         test::LocalPair pair(
             QString::fromUtf8(readFile(productFile).value_or("wso2das-3.1.0").trimmed()));
-        qputenv("DAS_SETUP", DAS_SETUP_PROGRAM);
+        qputenv("DAS_SETUP", QFile::encodeName(test::cliProgram()));
         QCOMPARE(QProcess::execute(u"sh"_s, {test::fieldCasesFolder() + u"/build.sh"_s, name,
                                              pair.path(u"case"_s)}),
                  0);

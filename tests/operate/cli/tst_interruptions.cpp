@@ -5,6 +5,7 @@
 #include "support/clirun.h"
 #include "support/exhaustive.h"
 #include "support/networksandbox.h"
+#include "support/programs.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/scenario.h"
@@ -89,9 +90,8 @@ class TestInterruptions : public QObject {
         qputenv("XDG_DATA_HOME", path(computer).toUtf8());
         QProcess program;
         program.setProcessChannelMode(QProcess::MergedChannels);
-        program.start(QStringLiteral(DAS_SETUP_PROGRAM), command.split(u' ')
-                                                             << u"--yes"_s << acceptance(command)
-                                                             << path(u"cluster.dasplan"_s));
+        program.start(test::cliProgram(), command.split(u' ') << u"--yes"_s << acceptance(command)
+                                                              << path(u"cluster.dasplan"_s));
         program.waitForFinished(-1);
         m_output = fault + '\n' + program.readAll();
         // A command that is already on its way to a host may still be running.

@@ -8,6 +8,7 @@
 #include "operate/status/hosthealth.h"
 #include "support/clirun.h"
 #include "support/logcluster.h"
+#include "support/programs.h"
 #include "support/standinserver.h"
 #include "support/standinservices.h"
 #include "support/testmain.h"
@@ -255,7 +256,7 @@ private slots:
     void watch_reports_a_server_that_is_killed()
     {
         QProcess watch;
-        watch.start(QStringLiteral(DAS_SETUP_PROGRAM), {u"status"_s, planFile(), u"--watch"_s});
+        watch.start(test::cliProgram(), {u"status"_s, planFile(), u"--watch"_s});
         QByteArray output;
         const auto waitForOutput = [&](const char *text) {
             while (!output.contains(text) && watch.waitForReadyRead(120'000))

@@ -12,6 +12,7 @@
 #include "support/mariadbserver.h"
 #include "support/networksandbox.h"
 #include "support/packzip.h"
+#include "support/programs.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/scenario.h"
@@ -146,8 +147,7 @@ private:
         QProcess program;
         program.setProcessEnvironment(environment);
         program.setProcessChannelMode(QProcess::MergedChannels);
-        program.start(QStringLiteral(DAS_SETUP_PROGRAM),
-                      {u"deploy"_s, m_cluster.path(u"cluster.dasplan"_s)});
+        program.start(test::cliProgram(), {u"deploy"_s, m_cluster.path(u"cluster.dasplan"_s)});
         QByteArray out;
         while (!out.contains("configured") && program.waitForReadyRead(60'000))
             out += program.readAll();

@@ -6,6 +6,7 @@
 #include "support/configurationcopy.h"
 #include "support/mariadbserver.h"
 #include "support/passwordleakchecker.h"
+#include "support/programs.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/sanitizers.h"
@@ -83,7 +84,7 @@ private:
     QString planFile() const { return test::samplePlanPath(path(u"cluster"_s)); }
     QString localServersPlanFile() const { return path(u"servers.dasplan"_s); }
 
-    PasswordLeakChecker m_leakChecker{QStringLiteral(DAS_SETUP_PROGRAM)};
+    PasswordLeakChecker m_leakChecker{test::cliProgram()};
     test::MariaDbServer m_mariaDb;
     std::optional<test::SvnServers> m_svn;
     ClusterPlan m_plan;
@@ -396,9 +397,9 @@ void TestPasswordLeaks::keystore_password_is_in_no_output_and_no_process_list()
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(u"DAS_SETUP_KEYSTORE_PASSWORD"_s, QString::fromLatin1(password));
     for (const QStringList &options : {QStringList(), QStringList(u"--renew"_s)}) {
-        const TracedRun keysRun = test::runTraced(QStringLiteral(DAS_SETUP_PROGRAM),
-                                                  QStringList{u"keys"_s, plan} + options,
-                                                  environment, path(u"cwd"_s), {});
+        const TracedRun keysRun =
+            test::runTraced(test::cliProgram(), QStringList{u"keys"_s, plan} + options, environment,
+                            path(u"cwd"_s), {});
         QVERIFY2(keysRun.exitCode == 0, keysRun.err.constData());
         QVERIFY(!(keysRun.out + keysRun.err + readFile(plan).value()).contains(password));
         QVERIFY(QFile::exists(m_leakChecker.inputPath(u"keys.jks"_s)));

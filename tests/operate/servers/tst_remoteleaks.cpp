@@ -4,6 +4,7 @@
 #include "support/clirun.h"
 #include "support/leakhunt.h"
 #include "support/networksandbox.h"
+#include "support/programs.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/scenario.h"
@@ -96,8 +97,8 @@ class TestRemoteLeaks : public QObject {
         environment.insert(u"QT_LOGGING_RULES"_s,
                            u"das.*=true"_s); // The whole log is searched too.
         const test::TracedRun run =
-            test::runTraced(QStringLiteral(DAS_SETUP_PROGRAM),
-                            arguments + QStringList{u"--verbose"_s}, environment, m_desk.path());
+            test::runTraced(test::cliProgram(), arguments + QStringList{u"--verbose"_s},
+                            environment, m_desk.path());
         m_output = run.out + run.err;
         QVERIFY(run.err.contains("das.support: "));
         QVERIFY2(run.exitCode == ExitDone || run.exitCode == ExitIssuesFound, m_output.constData());

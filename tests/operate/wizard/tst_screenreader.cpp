@@ -1,3 +1,4 @@
+#include "support/programs.h"
 #include "support/screenreader.h"
 
 #include "frame/page/planpage.h"
@@ -55,7 +56,7 @@ private slots:
     void issue_is_announced();
 
 private:
-    test::ScreenReader m_reader{QStringLiteral(DAS_SETUP_WIZARD_PROGRAM)};
+    test::ScreenReader m_reader{test::wizardProgram()};
 };
 
 void TestScreenReader::initTestCase()

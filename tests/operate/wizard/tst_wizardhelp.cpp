@@ -3,6 +3,7 @@
 #include "frame/session/plansession.h"
 #include "frame/session/windowlog.h"
 #include "support/programdocs.h"
+#include "support/programs.h"
 #include "support/resultmacros.h"
 #include "support/testedwindow.h"
 #include "support/testmain.h"
@@ -31,7 +32,7 @@ struct ProcessOutput {
 ProcessOutput runWizard(const QStringList &arguments)
 {
     QProcess process;
-    process.start(QStringLiteral(DAS_SETUP_WIZARD_PROGRAM), arguments);
+    process.start(test::wizardProgram(), arguments);
     if (!process.waitForFinished())
         return {};
     return {process.exitCode(), QString::fromUtf8(process.readAllStandardOutput()),
@@ -89,10 +90,10 @@ void TestWizardHelp::help_lists_every_page()
 void TestWizardHelp::help_needs_no_display()
 {
     for (const QString &option : {u"--help"_s, u"--version"_s})
-        QCOMPARE(QProcess::execute(u"env"_s,
-                                   {u"-uQT_QPA_PLATFORM"_s, u"-uDISPLAY"_s, u"-uWAYLAND_DISPLAY"_s,
-                                    QStringLiteral(DAS_SETUP_WIZARD_PROGRAM), option}),
-                 0);
+        QCOMPARE(
+            QProcess::execute(u"env"_s, {u"-uQT_QPA_PLATFORM"_s, u"-uDISPLAY"_s,
+                                         u"-uWAYLAND_DISPLAY"_s, test::wizardProgram(), option}),
+            0);
 }
 
 void TestWizardHelp::usage_error_is_explained()

@@ -7,6 +7,7 @@
 #include "setup/output/stagedfolder.h"
 #include "support/clirun.h"
 #include "support/exhaustive.h"
+#include "support/programs.h"
 #include "support/resultmacros.h"
 #include "support/serverprocess.h"
 #include "support/testmain.h"
@@ -149,7 +150,7 @@ private slots:
             killed.start(u"strace"_s,
                          QStringList{u"-o"_s, u"/dev/null"_s, u"-e"_s,
                                      u"inject=/^%1:signal=KILL:when=%2"_s.arg(call).arg(number),
-                                     QStringLiteral(DAS_SETUP_PROGRAM)} +
+                                     test::cliProgram()} +
                              bundleCommand());
             QVERIFY(killed.waitForFinished(-1));
             if (killed.exitStatus() == QProcess::NormalExit)

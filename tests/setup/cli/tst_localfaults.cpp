@@ -2,6 +2,7 @@
 #include "base/support/fileio.h"
 #include "cli/frame/cli.h"
 #include "support/clirun.h"
+#include "support/programs.h"
 #include "support/resultmacros.h"
 #include "support/samplehomes.h"
 #include "support/serverprocess.h"
@@ -182,7 +183,7 @@ class TestLocalFaults : public QObject {
         QProcess process;
         process.start(u"unshare"_s, QStringList{u"--pid"_s, u"--fork"_s, u"--mount-proc"_s, u"sh"_s,
                                                 u"-c"_s, uR"(PATH=$0:$PATH; "$@"; exit)"_s,
-                                                path(u"bin"_s), QStringLiteral(DAS_SETUP_PROGRAM)} +
+                                                path(u"bin"_s), test::cliProgram()} +
                                         arguments(command));
         process.waitForFinished(-1);
         return process.exitCode() != 0;

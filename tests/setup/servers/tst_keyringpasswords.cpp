@@ -2,6 +2,7 @@
 #include "keyring/desktopkeyring.h"
 #include "support/hangguard.h"
 #include "support/keyringsession.h"
+#include "support/programs.h"
 #include "support/serverprocess.h"
 #include "support/silentkeyring.h"
 #include "support/testmain.h"
@@ -57,7 +58,7 @@ void TestKeyringPasswords::initTestCase()
     QVERIFY(m_session.start());
     m_session.exportEnvironmentVariables();
     QProcess sampleCommandProcess;
-    sampleCommandProcess.start(QStringLiteral(DAS_SETUP_PROGRAM),
+    sampleCommandProcess.start(test::cliProgram(),
                                {u"sample"_s, u"--out"_s, m_session.path(u"cluster"_s)});
     QVERIFY(sampleCommandProcess.waitForFinished() && sampleCommandProcess.exitCode() == 0);
     // The keyring keeps these passwords in its files, so each function can start it again.
@@ -83,7 +84,7 @@ ProcessResult TestKeyringPasswords::runBundle(const QProcessEnvironment &environ
     QProcess process;
     process.setProcessEnvironment(environment);
     process.setStandardInputFile(QProcess::nullDevice());
-    process.start(QStringLiteral(DAS_SETUP_PROGRAM),
+    process.start(test::cliProgram(),
                   {u"bundle"_s, m_session.path(u"cluster/"_s) + plan, u"--out"_s, bundles.path()});
     // Wait with a running event loop, because SilentKeyring handles its D-Bus calls in that loop.
     if (!QTest::qWaitFor([&] { return process.state() == QProcess::NotRunning; }, 60000))

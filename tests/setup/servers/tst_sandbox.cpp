@@ -8,6 +8,7 @@
 #include "support/clirun.h"
 #include "support/networksandbox.h"
 #include "support/packzip.h"
+#include "support/programs.h"
 #include "support/resultmacros.h"
 #include "support/serverprocess.h"
 #include "support/standinjava.h"
@@ -55,7 +56,7 @@ public:
     bool startAndWait(const QString &folder, const QByteArray &text = "Ctrl-C")
     {
         setProcessChannelMode(MergedChannels);
-        start(QStringLiteral(DAS_SETUP_PROGRAM), {u"sandbox"_s, folder});
+        start(test::cliProgram(), {u"sandbox"_s, folder});
         while (!output.contains(text) && waitForReadyRead(kSandboxProcessTimeoutMs))
             output += readAll();
         return output.contains(text);
