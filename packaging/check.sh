@@ -107,37 +107,36 @@ download_drivers() {
     done
 }
 
-# Runs the tests that packaging/test.sh leaves out. Many of them wait for servers, so several share a core.
+# Prints how many tests run at once. Many of them wait for servers, so three share a core.
+count_crowded_jobs() { count_jobs "$test_megabytes" $((3 * $(available_cores))); }
+
+# Runs the tests that packaging/test.sh leaves out.
 slow() (
     all_tests
     download_drivers
     keep_test_files_in_memory
-    ctest --preset release -L 'variants|slow' -LE long -j "$(count_jobs "$test_megabytes" $((3 * $(available_cores))))"
+    ctest --preset release -L 'variants|slow' -LE long -j "$(count_crowded_jobs)"
 )
 
 # Runs the longest scenarios, and repeats some of the other tests with other shells, awks, products and sizes.
-long() {
+long() (
     all_tests
-    ctest --preset release -L long -j "$(nproc)"
-}
+    download_drivers
+    keep_test_files_in_memory
+    ctest --preset release -L long -j "$(count_crowded_jobs)"
+)
 
 # Checks that the quick tests and their variants depend neither on their order nor on the speed of this computer. They run twice,
-# while four other processes keep the processor busy. The functions of a test run in a random order and then in its reverse, so that
-# each function comes after each other one once.
+# with three tests on each core. The functions of a test run in a random order and then in its reverse, so that each function comes
+# after each other one once.
 shuffled() (
     all_tests
-    busy=
-    trap 'kill $busy' EXIT
-    trap exit INT TERM
-    for _ in 1 2 3 4; do
-        while :; do :; done &
-        busy="$busy $!"
-    done
+    download_drivers
+    keep_test_files_in_memory
     now=$(date +%s)
     for seed in "$now" "-$now"; do
         echo "DAS_SETUP_SHUFFLE=$seed"
-        DAS_SETUP_SHUFFLE=$seed sh packaging/test.sh
-        DAS_SETUP_SHUFFLE=$seed ctest --preset release -L variants -j "$(nproc)" --schedule-random
+        DAS_SETUP_SHUFFLE=$seed ctest --preset release -LE slow -j "$(count_crowded_jobs)" --schedule-random
     done
 )
 
