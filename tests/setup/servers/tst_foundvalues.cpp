@@ -153,7 +153,7 @@ private slots:
                 .status;
         };
         QCOMPARE(nameStatus(), State::NotChecked);
-        m_plan.nodes.last().ip = u"198.51.100.7"_s;
+        m_plan.nodes.last().ip = u"203.0.113.7"_s;
         if (QHostInfo::fromName(u"localhost"_s).addresses().isEmpty())
             QSKIP("This computer has no hosts file");
         QCOMPARE(nameStatus(), State::Warning);
