@@ -123,15 +123,6 @@ QList<QStringList> firstStartOrder(const ClusterPlan &plan)
     return groups;
 }
 
-QString earlierAnalyzerId(const ClusterPlan &plan, const QStringList &nodeIds,
-                          const QString &nodeId)
-{
-    QStringList analyzers = nodeIds;
-    analyzers.removeIf(
-        [&plan](const QString &id) { return !plan.node(id)->roles.testFlag(Role::Analyzer); });
-    return analyzers.value(analyzers.indexOf(nodeId) - 1);
-}
-
 QList<NodePlan> receiversInPreferredOrder(const ClusterPlan &plan)
 {
     return plan.nodesWith(Role::Receiver).isEmpty() ? QList<NodePlan>() : startOrder(plan).first();

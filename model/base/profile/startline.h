@@ -39,12 +39,6 @@ QList<QList<NodePlan>> startOrder(const ClusterPlan &plan);
 /// startOrder(), the node of firstCommitterId() starts alone, and nodes without a role come last.
 QList<QStringList> firstStartOrder(const ClusterPlan &plan);
 
-/// Returns the last analyzer that comes before the analyzer `nodeId` in `nodeIds`. The result is
-/// empty if there is none, or if that node is no analyzer. Two analyzers must not start at the same
-/// moment (facts: spark, simultaneous starts).
-QString earlierAnalyzerId(const ClusterPlan &plan, const QStringList &nodeIds,
-                          const QString &nodeId);
-
 /// Returns the receivers in the order in which a publisher's URL lists them. That is their start
 /// order, because the one that starts first becomes active, and the standby must get no events
 /// (facts: event processing, events to the standby).

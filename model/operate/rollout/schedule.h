@@ -9,6 +9,7 @@
 #include "setup/run/resumption.h"
 #include "setup/run/scheduleoutline.h"
 
+#include <chrono>
 #include <variant>
 
 namespace das {
@@ -28,9 +29,12 @@ struct StartServer {
     bool makesFirstCommit = false;
     /// The nodes that start at the same time, and without which this start may never end.
     QStringList partnerIds = {};
-    /// The analyzer that starts in the same batch, and whose cluster port must respond before this
-    /// one is launched (facts: spark, simultaneous starts).
-    QString earlierAnalyzerId = {};
+    /// The node of the same batch whose cluster port must respond before this one is launched.
+    /// Servers that start at the same moment can lose each other (facts: clustering, lost join).
+    QString previousNodeId = {};
+    /// The time after which this server is launched anyway, because the previous one may have
+    /// failed.
+    std::chrono::seconds latestLaunch = {};
 };
 struct StopServer {
     bool isPartOfFullStop = false; ///< True if no server of the cluster keeps running.

@@ -14,6 +14,14 @@ namespace {
 
 constexpr qsizetype kMaxParallelServerStarts = 20;
 
+/// Returns how long each of `count` servers may wait for the previous one. All launches together
+/// must end well before the closed event ports open by themselves, which takes five minutes.
+std::chrono::seconds launchInterval(qsizetype count)
+{
+    using namespace std::chrono_literals;
+    return std::min<std::chrono::seconds>(60s, 210s / count);
+}
+
 /// Returns true if the Subversion repository may still lack the artifacts of the product pack.
 bool isFirstCommitPending(const ClusterState &state)
 {
@@ -123,10 +131,12 @@ void ScheduleBuilder::start(const QStringList &nodes)
             const QStringList batch = group.mid(i, kMaxParallelServerStarts);
             // The step of a first start must not end early, because it guards the first checkout.
             addBatch(batch, [&](const QString &node) {
+                const qsizetype position = batch.indexOf(node);
                 return StartServer{.indexId = m_indexOwners.inheritedIndexNodeId(node),
                                    .partnerIds =
                                        hasRun(node) ? partnersAmong(batch, node) : QStringList(),
-                                   .earlierAnalyzerId = earlierAnalyzerId(m_plan, batch, node)};
+                                   .previousNodeId = batch.value(position - 1),
+                                   .latestLaunch = position * launchInterval(batch.size())};
             });
         }
         m_runningNodes += group;

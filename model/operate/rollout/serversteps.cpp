@@ -33,8 +33,9 @@ struct StepCommandVisitor {
             arguments += {u"--until"_s, u"cluster"_s};
         if (!action.indexId.isEmpty())
             arguments += {u"--index-id"_s, action.indexId};
-        if (!action.earlierAnalyzerId.isEmpty())
-            arguments += {u"--after"_s, run.hosts.node(action.earlierAnalyzerId).endpoint()};
+        if (!action.previousNodeId.isEmpty())
+            arguments += {u"--after"_s, run.hosts.node(action.previousNodeId).endpoint(),
+                          u"--latest"_s, QString::number(action.latestLaunch.count())};
         return {node, arguments,
                 action.makesFirstCommit
                     ? Text::tr("starts, and fills the Subversion repository; this can take several "

@@ -7,6 +7,16 @@
 
 namespace das {
 
+namespace {
+
+const NodePlan *nodeBefore(const NodePlan &node, const QList<NodePlan> &nodes)
+{
+    const auto found = std::ranges::find(nodes, node.id, &NodePlan::id);
+    return found == nodes.begin() || found == nodes.end() ? nullptr : &*std::prev(found);
+}
+
+} // namespace
+
 NodeNeeds::NodeNeeds(const ProductProfile &profile, const ClusterPlan &plan)
     : m_profile(profile),
       m_plan(plan),
@@ -53,15 +63,20 @@ QList<NodePlan> NodeNeeds::earlierNodes(const NodePlan &node) const
     if (node.roles.testFlag(Role::Receiver) && node.id != m_preferredReceiverId &&
         m_nodesInStartOrder.first().id != m_preferredReceiverId)
         return {*m_plan.node(m_preferredReceiverId)};
-    QStringList ids;
-    for (const NodePlan &other : m_nodesInStartOrder)
-        ids.append(other.id);
-    if (const QString analyzer = earlierAnalyzerId(m_plan, ids, node.id);
-        !analyzer.isEmpty() && analyzer != ids.first())
-        return {*m_plan.node(analyzer)};
+    // Two analyzers must never start at the same moment (facts: spark, simultaneous starts).
+    QList<NodePlan> analyzers = m_nodesInStartOrder;
+    analyzers.removeIf([](const NodePlan &other) { return !other.roles.testFlag(Role::Analyzer); });
+    if (const NodePlan *analyzer = nodeBefore(node, analyzers);
+        analyzer != nullptr && analyzer->id != m_nodesInStartOrder.first().id)
+        return {*analyzer};
     QList<NodePlan> nodes = m_nodesInStartOrder.mid(0, kMaxCount + 1);
     nodes.removeIf([&node](const NodePlan &other) { return other.id == node.id; });
     return nodes.mid(0, kMaxCount);
+}
+
+const NodePlan *NodeNeeds::previousNode(const NodePlan &node) const
+{
+    return nodeBefore(node, m_nodesInStartOrder);
 }
 
 QList<SparkLink> NodeNeeds::sparkLinks(const NodePlan &node) const

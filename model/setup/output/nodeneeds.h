@@ -45,6 +45,8 @@ public:
     /// Returns up to three nodes, of which one must run before the first start of `node`. The list
     /// is empty for the node that starts first.
     QList<NodePlan> earlierNodes(const NodePlan &node) const;
+    /// Returns the node directly before `node` in the start order, or null for the first one.
+    const NodePlan *previousNode(const NodePlan &node) const;
     QList<SparkLink> sparkLinks(const NodePlan &node) const;
     /// Returns the folder of the JDK that the plan names for `node`, or an empty string.
     QString javaHome(const NodePlan &node) const;

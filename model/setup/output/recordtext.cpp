@@ -86,8 +86,13 @@ void addServer(RecordLines &lines, const NodeNeeds &needs, const NodePlan &node,
     }
     if (isHaWorker(plan, node))
         lines.add("receiver", node.id == preferredReceiverId(plan) ? u"first"_s : u"second"_s);
+    const auto member = [](const NodePlan &other) {
+        return u"%1 %2 %3"_s.arg(other.ip, QString::number(other.port), other.id);
+    };
     for (const NodePlan &other : needs.earlierNodes(node))
-        lines.add("after", u"%1 %2 %3"_s.arg(other.ip, QString::number(other.port), other.id));
+        lines.add("after", member(other));
+    if (const NodePlan *previous = needs.previousNode(node))
+        lines.add("follows", member(*previous));
 }
 
 void addHostChecks(RecordLines &lines, const NodeNeeds &needs, const NodePlan &node)

@@ -377,6 +377,19 @@ wait_for_earlier_node() {
         fi
         sleep 1
     done
+    each "$record" follows wait_for_previous_node
+}
+
+# All nodes that have waited for the first one would now start at the same moment, and could lose each other (facts:
+# clustering, lost join). So each follows the previous one, until the same `deadline`.
+wait_for_previous_node() { # HOST PORT NAME
+    if connect "$1" "$2"; then
+        return 0
+    fi
+    say "Waiting for $3 ($1:$2), which starts before $node."
+    until connect "$1" "$2" || [ "$(date +%s)" -ge "$deadline" ]; do
+        sleep 1
+    done
 }
 
 # Starts the server, and waits until it does its work.

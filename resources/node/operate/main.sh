@@ -2,7 +2,7 @@
 
 shared_variables="$shared_variables skips_host_check keeps_ports_closed closed_at file_action wants_service keeps_folder
 releases_shards hosts_file start_goal needed_megabytes controller_time job_id only_folder index_id former_index_ids partners
-earlier_member awaited_members log_cursor log_texts loss_texts trace_texts java_home manages_hosts first_synchronization units unit own_unit"
+earlier_member latest_launch awaited_members log_cursor log_texts loss_texts trace_texts java_home manages_hosts first_synchronization units unit own_unit"
 
 read_host_flag() { # OPTION
     case $1 in
@@ -29,6 +29,7 @@ read_host_value() { # OPTION VALUE
     --release-ids) former_index_ids=$2 ;;
     --partners) partners=$2 ;;
     --after) earlier_member=$2 ;;
+    --latest) latest_launch=$2 ;;
     --wait-for) awaited_members=$2 ;;
     --observe) log_cursor=$2 ;;
     --log-texts) log_texts=$2 ;;

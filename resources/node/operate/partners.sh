@@ -7,11 +7,11 @@ has_partner_ended() {
     done | grep -q -x refused
 }
 
-# Lets the server of --after go first, because two analyzers that start at the same moment can break each other's Spark (facts: spark,
-# simultaneous starts). That server may have failed, so the wait ends after two minutes at the latest.
+# Lets the server of --after go first, because servers that start at the same moment can lose each other (facts: clustering, lost join).
+# That server may have failed, so the wait ends after the seconds of --latest.
 wait_for_earlier_member() {
     [ -n "$earlier_member" ] && [ -z "$(server_process)" ] || return 0
-    deadline=$(($(date +%s) + (timeout < 120 ? timeout : 120)))
+    deadline=$(($(date +%s) + (timeout < latest_launch ? timeout : latest_launch)))
     until [ "$(connect "${earlier_member%:*}" "${earlier_member##*:}")" = open ] || [ "$(date +%s)" -ge "$deadline" ]; do
         pause
     done

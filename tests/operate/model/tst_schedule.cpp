@@ -190,16 +190,16 @@ private slots:
                  QStringList{u"r2"_s});
     }
 
-    void analyzers_that_start_together_follow_each_other()
+    void servers_that_start_together_follow_each_other()
     {
-        for (NodePlan &node : m_plan.nodes)
-            node.roles.setFlag(Role::Analyzer, node.id != "r1"_L1);
         m_input.pending[2].files = {{u"carbon.xml"_s}};
         const StepBatch starts = currentSchedule().batches.last();
-        QStringList earlierAnalyzers;
-        for (const NodeStep &step : starts)
-            earlierAnalyzers.append(std::get<StartServer>(step.action).earlierAnalyzerId);
-        QCOMPARE(earlierAnalyzers, (QStringList{{}, {}, u"r2"_s}));
+        QStringList waits;
+        for (const NodeStep &step : starts) {
+            const auto &start = std::get<StartServer>(step.action);
+            waits.append(start.previousNodeId + u' ' + QString::number(start.latestLaunch.count()));
+        }
+        QCOMPARE(waits, (QStringList{u" 0"_s, u"r1 60"_s, u"r2 120"_s}));
     }
 
     void first_receiver_starts_first_even_if_another_server_runs()

@@ -229,11 +229,11 @@ private slots:
             const QByteArray probe = "${earlier_member##*:}\")\" = open ] ||";
             return script.replace(probe, probe + " ! true >" + attempt.toUtf8() + " ||");
         };
-        startNodeCommand(u"start"_s, {u"--after"_s, u"127.0.0.1:4100"_s});
+        startNodeCommand(u"start"_s, {u"--after"_s, u"127.0.0.1:4100"_s, u"--latest"_s, u"3600"_s});
         QTRY_VERIFY_WITH_TIMEOUT(QFileInfo::exists(attempt), kTimeoutMs);
         QCOMPARE(serverStartCount(), 0);
-        QTcpServer earlierAnalyzer;
-        QVERIFY(earlierAnalyzer.listen(QHostAddress::LocalHost, 4100));
+        QTcpServer previousServer;
+        QVERIFY(previousServer.listen(QHostAddress::LocalHost, 4100));
         QTRY_COMPARE_WITH_TIMEOUT(serverStartCount(), 1, kTimeoutMs);
         appendEventStoreLogLines();
         verifyExit(0);

@@ -535,14 +535,22 @@ private slots:
         VERIFY_RUN(start(), 0, "is running");
     }
 
-    void later_start_waits_until_the_port_of_an_earlier_node_is_open()
+    void later_start_waits_for_the_first_node_and_then_for_the_previous_one()
     {
         QFETCH_GLOBAL(const QStringList, shell);
         QTcpServer firstNode;
         QVERIFY(firstNode.listen());
         const quint16 port = firstNode.serverPort();
+        m_fixture->node.roles = Role::Indexer; // An analyzer would wait only for the previous one.
+        QTcpServer previousNode;
+        QVERIFY(previousNode.listen());
+        NodePlan previous = m_fixture->node;
+        previous.id = u"previous"_s;
+        previous.port = previousNode.serverPort();
         firstNode.close();
+        previousNode.close();
         addFirstNode(port);
+        m_fixture->plan.nodes.insert(1, previous);
         m_fixture->plan.ssh.timeoutSeconds = 600;
         createOwnFile(u"repository/logs/wso2carbon.log"_s, {});
         setServerBehavior("exit 1\n"); // The command ends as soon as it has launched this server.
@@ -552,12 +560,16 @@ private slots:
             [] { BundleScriptFixture::becomeUser(BundleScriptFixture::kInstallationOwnerUid); });
         command.start(shell.first(), shell.mid(1) + m_fixture->arguments(u"start"_s));
         QByteArray output;
-        while (!output.contains("Waiting up to 600 s for first")) {
-            QVERIFY2(command.waitForReadyRead(-1), output.constData());
-            output += command.readAll();
-        }
-        QCOMPARE(ownFile(u"starts"_s), QByteArray());
+        const auto readUntil = [&](const QByteArray &text) {
+            while (!output.contains(text) && command.waitForReadyRead(-1))
+                output += command.readAll();
+            return output.contains(text);
+        };
+        QVERIFY2(readUntil("Waiting up to 600 s for first"), output.constData());
         QVERIFY(firstNode.listen(QHostAddress::Any, port));
+        QVERIFY2(readUntil("Waiting for previous"), output.constData());
+        QCOMPARE(ownFile(u"starts"_s), QByteArray());
+        QVERIFY(previousNode.listen(QHostAddress::Any, quint16(previous.port)));
         QVERIFY(command.waitForFinished(-1));
         QVERIFY(!command.readAll().contains("has not responded"));
         QCOMPARE(ownFile(u"starts"_s).count('\n'), 1);
