@@ -80,9 +80,10 @@ def append_to_history(host, *lines):
 def forge_file(host, path, edit):
     """Applies the function `edit` to the text of a deployed file, and makes the record say that the deployment has written it."""
     record = host.installation / 'das-setup/node.txt'
-    old = (host.installation / path).read_text()
-    (host.installation / path).write_text(edit(old))
-    old_hash, new_hash = (hashlib.sha256(text.encode()).hexdigest() for text in (old, edit(old)))
+    old = (host.installation / path).read_bytes()
+    new = edit(old.decode('latin-1')).encode('latin-1')  # The file may be a jar.
+    (host.installation / path).write_bytes(new)
+    old_hash, new_hash = (hashlib.sha256(content).hexdigest() for content in (old, new))
     record.write_text(record.read_text().replace(old_hash, new_hash))
 
 
