@@ -324,6 +324,8 @@ bool adoptStoredPlan(ImportState &state)
     }
     // Only ciphertool.sh turns the vault on, so the stored plan does not show it.
     plan.cluster.usesSecureVault = state.plan.cluster.usesSecureVault;
+    // The agreement to plain HTTP is not stored, but the nodes already send the password that way.
+    plan.deploymentSync.allowsPlainHttp = usesPlainHttp(plan.deploymentSync);
     // A plan without purging matches any files, but it must not hide that the nodes delete events.
     const bool hidesPurging =
         plan.eventStore.eventRetentionDays == 0 && state.plan.eventStore.eventRetentionDays > 0;
