@@ -58,7 +58,7 @@ Rows splitAtDelimiter(const QStringList &lines, char delimiter)
     };
     csv_parser parser{};
     csv_init(&parser, CSV_REPALL_NL);
-    csv_set_delim(&parser, delimiter);
+    csv_set_delim(&parser, static_cast<unsigned char>(delimiter));
     csv_set_space_func(&parser, [](unsigned char c) -> int { return c == ' ' ? 1 : 0; });
     csv_parse(&parser, bytes.constData(), std::size_t(bytes.size()), addCell, endRow, &rows);
     csv_fini(&parser, addCell, endRow, &rows);
