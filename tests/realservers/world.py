@@ -104,11 +104,11 @@ def write_plan(name, product='wso2das-3.0.0', **changes):
     """Writes a plan with four nodes that uses the sample pack, and returns its path.
 
     Each keyword argument replaces a value of the plan: deploymentSync__url sets the key deploymentSync/url."""
-    folder = FOLDER / 'plans'
+    folder = FOLDER / 'sample'
     if not folder.exists():
         run_das_setup('sample', '--out', folder)
     plan = json.loads(run_das_setup('sample', '--pattern', 'custom', '--product', product))
-    plan['source'] = next(file.name for file in folder.iterdir() if file.suffix == '.zip')
+    plan['source'] = str(next(folder.glob('*.zip')))
     plan['hosts'] = {host: HOSTS[host] for host in ('zookeeper', 'namenode', 'datanode', 'master', 'region')}
     for number, node in enumerate(plan['nodes'], 1):
         node.update(ip=HOSTS[f'node{number}'], database=f'das{node["id"]}')
@@ -123,7 +123,9 @@ def write_plan(name, product='wso2das-3.0.0', **changes):
         for step in path:
             parent = parent[step]
         parent[last] = value
-    file = folder / f'{name}.dasplan'
+    # Plans in one folder count as different clusters, which must not share their databases.
+    file = FOLDER / 'plans' / name / f'{name}.dasplan'
+    file.parent.mkdir(parents=True, exist_ok=True)
     file.write_text(json.dumps(plan))
     return file
 
