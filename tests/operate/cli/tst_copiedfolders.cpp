@@ -265,6 +265,14 @@ private slots:
     void import_of_copied_folders_keeps_the_stored_plan_and_the_real_paths()
     {
         m_pair->plan.spark.symbolicLink.clear();
+        // The nodes do not store the agreement to plain HTTP, without which the plan has an error.
+        DeploymentSyncPlan &sync = m_pair->plan.deploymentSync;
+        sync.kind = DeploymentSyncKind::Svn;
+        sync.url = u"http://svn.example.com/svn/das"_s;
+        sync.user = u"das"_s;
+        sync.allowsPlainHttp = true;
+        sync.autoCommitNodeId = u"node1"_s;
+        qputenv(kSvnPasswordVariable, "svn-secret");
         for (NodePlan &node : m_pair->plan.nodes) {
             node.home = u"/opt/das"_s;
             node.localFolder = m_pair->unpack(node.id + u"-copy"_s);
