@@ -14,7 +14,8 @@ class EncryptedPair(EventPair):
 
     def connection_test(self, exit_code):
         output = self.das_setup('test', self.save_plan(), '--only', 'databases', '--json', '--timeout', 60, exit_code=exit_code)
-        return {report['check']: report for report in json.loads(output[output.index('[\n'):])}
+        reports, _ = json.JSONDecoder().raw_decode(output, output.index('[\n'))
+        return {report['check']: report for report in reports}
 
     def test_connection(self):
         reports = self.connection_test(exit_code=0)
