@@ -101,6 +101,7 @@ das_add_model_library(rollout
     progressmarks.cpp
     rollout.cpp
     rolloutreview.cpp
+    rulerenewal.cpp
     schedule.cpp
     schedulebuilder.cpp
     schedulephases.cpp

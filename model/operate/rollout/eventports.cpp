@@ -3,12 +3,14 @@
 #include "base/plan/storedplan.h"
 #include "base/profile/startline.h"
 #include "base/support/text.h"
+#include "operate/rollout/rulerenewal.h"
 #include "operate/rollout/serversteps.h"
 #include "setup/output/nodebundles.h"
 
 #include <QThread>
 
 #include <algorithm>
+#include <ranges>
 
 namespace das {
 
@@ -116,7 +118,7 @@ QStringList EventPorts::receiversToClose(const StepBatch &batch, bool closesAll)
         return step != batch.end() && (std::holds_alternative<StartServer>(step->action) ||
                                        std::holds_alternative<RestartServer>(step->action));
     };
-    // Closing the ports again keeps their rule from expiring.
+    // Closed ports are closed again, which gives the current size of the log.
     QStringList nodes = m_closable;
     nodes.removeIf([&](const QString &node) {
         return m_run.unreachableNodes.contains(node) ||
@@ -153,7 +155,9 @@ NodeResult<> EventPorts::closeFor(const StepBatch &batch)
                 m_run.progressForNode(nodes[i]).warnings.append(text);
             continue;
         }
-        m_logSizeByClosedNode[nodes[i]] = reportedValue(outputs[i], "closed_at"_L1);
+        ClosedReceiver &receiver = m_closedByNode[nodes[i]];
+        receiver.logSize = reportedValue(outputs[i], "closed_at"_L1);
+        receiver.ruleRenewal = startRuleRenewal(m_run.hosts, nodes[i]);
         if (wasOpen && closesAll)
             drainingNodes.append(nodes[i]);
     }
@@ -174,7 +178,7 @@ QList<NodeOutput> EventPorts::sendAndReopen(const StepBatch &batch, QList<StepCo
             if (disturbsEvents(step))
                 leaving.append(step.node);
         }
-        QStringList arguments{u"open"_s, u"--closed-at"_s, m_logSizeByClosedNode[receiver]};
+        QStringList arguments{u"open"_s, u"--closed-at"_s, m_closedByNode[receiver].logSize};
         if (stopsPartnerOf(receiver, batch))
             arguments += {u"--until"_s, u"active"_s};
         commands.append({receiver, arguments + partnersOption(m_run, leaving)});
@@ -184,7 +188,7 @@ QList<NodeOutput> EventPorts::sendAndReopen(const StepBatch &batch, QList<StepCo
     if (!receiver.isEmpty()) {
         const NodeOutput reopening = outputs.takeLast();
         if (!reportedValue(reopening, "opened"_L1).isEmpty())
-            m_logSizeByClosedNode.remove(receiver);
+            m_closedByNode.erase(receiver);
         if (reportedValue(reopening, "copied_state"_L1) == "no"_L1)
             m_run.progressForNode(receiver).warnings.append(
                 Text::tr("Its log does not show that it had copied the state of the execution "
@@ -202,7 +206,7 @@ QList<NodeOutput> EventPorts::sendAndReopen(const StepBatch &batch, QList<StepCo
 
 void EventPorts::open()
 {
-    QStringList nodes = m_logSizeByClosedNode.keys();
+    auto nodes = std::views::keys(m_closedByNode) | std::ranges::to<QStringList>();
     nodes.removeOne(m_standby);
     QStringList running = runningReceivers();
     running.removeOne(m_standby);
@@ -269,7 +273,7 @@ void EventPorts::openNow(const QStringList &nodes)
 {
     const QList<NodeOutput> outputs = sendToEach(m_run, nodes, u"open"_s);
     for (qsizetype i = 0; i < nodes.size(); ++i) {
-        m_logSizeByClosedNode.remove(nodes[i]);
+        m_closedByNode.erase(nodes[i]);
         if (outputs[i].failure)
             m_run.addWarning(Text::tr("The event ports of %1 may still be closed. They open by "
                                       "themselves five minutes after the last step on its host.")

@@ -11,6 +11,8 @@
 #include <QDeadlineTimer>
 
 #include <chrono>
+#include <map>
+#include <thread>
 
 namespace das {
 
@@ -19,8 +21,8 @@ struct Rollout;
 /// If this environment variable is set, a run does not wait by the clock. It is meant for tests.
 inline constexpr char kSkipWaitsVariable[] = "DAS_SETUP_SKIP_WAITS";
 
-/// Closes and opens the event ports of the receivers of one run. A host opens its ports by itself
-/// five minutes after the run's last step, so they do not stay closed if the run is killed.
+/// Closes and opens the event ports of the receivers of one run. If the run is killed or cannot
+/// reach a host for five minutes, that host opens its ports by itself.
 class EventPorts {
 public:
     explicit EventPorts(Rollout &run) : m_run(run) {}
@@ -28,7 +30,7 @@ public:
     /// Finds the receivers whose hosts can close their ports. All others are left alone.
     void checkFirewalls();
     bool canClose(const QString &node) const { return m_closable.contains(node); }
-    bool isClosed(const QString &node) const { return m_logSizeByClosedNode.contains(node); }
+    bool isClosed(const QString &node) const { return m_closedByNode.contains(node); }
 
     /// Returns true if `step` stops a server that works, and that the flow of events depends on.
     bool disturbsEvents(const NodeStep &step) const;
@@ -53,6 +55,11 @@ public:
     void openAll();
 
 private:
+    struct ClosedReceiver {
+        QString logSize; ///< The size in bytes that its log had when the ports were last closed.
+        std::jthread ruleRenewal;
+    };
+
     QStringList runningReceivers() const;
     QStringList receiversToClose(const StepBatch &batch, bool closesAll) const;
     /// Returns how much earlier than the first of `receivers` the others close their ports.
@@ -68,8 +75,7 @@ private:
 
     Rollout &m_run;
     QStringList m_closable;
-    /// The size in bytes that the log of each closed receiver had when its ports were last closed.
-    QMap<QString, QString> m_logSizeByClosedNode;
+    std::map<QString, ClosedReceiver> m_closedByNode;
     QString m_standby; ///< The first receiver, from its restart until the second one stops.
     QDeadlineTimer m_standbyWarmUp;
     /// Ends when the publishers have connected to the receiver that has opened its ports first.

@@ -13,14 +13,8 @@ namespace das {
 namespace {
 
 constexpr qsizetype kMaxParallelServerStarts = 20;
-
-/// Returns how long each of `count` servers may wait for the previous one. All launches together
-/// must end well before the closed event ports open by themselves, which takes five minutes.
-std::chrono::seconds launchInterval(qsizetype count)
-{
-    using namespace std::chrono_literals;
-    return std::min<std::chrono::seconds>(60s, 210s / count);
-}
+/// How long each server of a batch may take to open its cluster port, before the next one launches.
+constexpr std::chrono::seconds kLaunchInterval{60};
 
 /// Returns true if the Subversion repository may still lack the artifacts of the product pack.
 bool isFirstCommitPending(const ClusterState &state)
@@ -136,7 +130,7 @@ void ScheduleBuilder::start(const QStringList &nodes)
                                    .partnerIds =
                                        hasRun(node) ? partnersAmong(batch, node) : QStringList(),
                                    .previousNodeId = batch.value(position - 1),
-                                   .latestLaunch = position * launchInterval(batch.size())};
+                                   .latestLaunch = position * kLaunchInterval};
             });
         }
         m_runningNodes += group;

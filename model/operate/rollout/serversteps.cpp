@@ -1,11 +1,9 @@
 #include "operate/rollout/serversteps.h"
 
-#include "base/support/log.h"
 #include "base/support/text.h"
+#include "operate/rollout/logging.h"
 
 namespace das {
-
-DAS_LOGGING_CATEGORY(lcRollout, "rollout")
 
 namespace {
 

@@ -3,7 +3,6 @@
 #include "base/plan/sshvalues.h"
 #include "base/support/fileio.h"
 #include "base/support/text.h"
-#include "operate/ssh/hostshell.h"
 #include "operate/ssh/logging.h"
 #include "operate/ssh/sshconfig.h"
 #include "operate/ssh/ssherrors.h"
@@ -25,6 +24,7 @@ const QString kAskpassFile = u"askpass"_s;
 const QString kSshPasswordFile = u"ssh-password"_s;
 const QString kProxyErrorsSuffix = u".errors"_s;
 const QString kJumpQuestionFile = u"jump-question"_s;
+const QString kUnaskedQuestionFile = u"unasked-question"_s;
 const QString kTrustedKeysFile = u"trusted-keys"_s;
 
 /// The shell script that ssh runs (as SSH_ASKPASS) instead of prompting the user. It reads its
@@ -330,6 +330,20 @@ QList<HostResult> SshTransport::run(const QList<HostCommand> &commands,
     return results;
 }
 
+std::function<HostResult(const CancelCheck &)> SshTransport::prepare(const HostCommand &command)
+{
+    const ProcessCall call = sshCall({.command = command,
+                                      .questionFile = m_folder.filePath(kUnaskedQuestionFile),
+                                      .options = shellOptionsFor(command)});
+    return [call, delimiter = m_scriptOutputDelimiter,
+            user = userFor(command)](const CancelCheck &isCancelled) -> HostResult {
+        const ProcessCallResult exit = runProcessCall(call, isCancelled);
+        if (exit.reason != ProcessCallResult::Reason::Exited)
+            return std::unexpected(explainAbortedCall(exit, call));
+        return toHostResult(parseHostShellReply(exit, delimiter), user);
+    };
+}
+
 QStringList SshTransport::bashCommandLine(const QString &host)
 {
     const QString socket = loginFor({.host = host, .script = {}}).controlPath;
@@ -477,6 +491,16 @@ QStringList SshTransport::destinationOf(const HostCommand &command) const
     return arguments << u"--"_s << m_sshAliasByHost.value(command.host.toLower(), command.host);
 }
 
+HostShellOptions SshTransport::shellOptionsFor(const HostCommand &command)
+{
+    const Login &login = loginFor(command);
+    const bool needsSudo = command.privilege != HostCommand::Privilege::SshUser;
+    // Only a host whose sudo has asked for the password gets it.
+    const bool sendsPassword = needsSudo && login.sudoNeedsPassword && !login.sudoRefusal;
+    return {m_scriptOutputDelimiter, sendsPassword ? sudoPassword() : QString(),
+            needsSudo && login.sudoNeedsTerminal};
+}
+
 ProcessCall SshTransport::sshCall(const Job &job)
 {
     const Login &login = loginFor(job.command);
@@ -528,18 +552,14 @@ void SshTransport::runPendingJobs(QList<Job> &jobs, const CancelCheck &isCancell
             continue;
         }
         login.jumpControlPath = *jump;
-        const bool needsSudo = job.command.privilege != HostCommand::Privilege::SshUser;
-        // Send the sudo password only to a host whose sudo has asked for it. Until sudo has
-        // accepted the password, only one command may try it, because repeated failures can lock
-        // the user out.
-        const bool sendsPassword = needsSudo && login.sudoNeedsPassword && !login.sudoRefusal;
-        if (sendsPassword && !login.isSudoPasswordAccepted) {
+        job.options = shellOptionsFor(job.command);
+        // Until sudo has accepted the password, only one command may try it, because repeated
+        // failures can lock the user out.
+        if (!job.options.sudoPassword.isEmpty() && !login.isSudoPasswordAccepted) {
             if (hostsTryingSudoPassword.contains(job.command.host))
                 continue;
             hostsTryingSudoPassword.insert(job.command.host);
         }
-        job.options = {m_scriptOutputDelimiter, sendsPassword ? sudoPassword() : QString(),
-                       needsSudo && login.sudoNeedsTerminal};
         job.wasSshPasswordAvailable = !m_sshAccess.password.isEmpty();
         calls.append(sshCall(job));
         started.append(&job);

@@ -4,6 +4,7 @@
 /// Runs shell scripts on hosts with OpenSSH. Only this place builds commands of ssh.
 
 #include "operate/ssh/hostcommand.h"
+#include "operate/ssh/hostshell.h"
 #include "operate/ssh/runfolder.h"
 
 #include <QHash>
@@ -85,6 +86,9 @@ public:
     /// responding for about 30 seconds. It fails without starting ssh if findInvalidSshValues()
     /// rejects its host, its user or the access settings.
     QList<HostResult> run(const QList<HostCommand> &commands, const CancelCheck &isCancelled);
+    /// Returns a function that runs `command` on a host where run() has succeeded with the same
+    /// privilege. Any thread may call it while this object exists. It asks the user nothing.
+    std::function<HostResult(const CancelCheck &)> prepare(const HostCommand &command);
     /// Returns the program and the arguments that start Bash on `host`, over the connection that
     /// run() has opened. Bash reads its commands from the standard input. The program never signs
     /// in by itself, and any thread may start it. Returns an empty list without such a connection.
@@ -124,6 +128,7 @@ private:
     QProcessEnvironment sshEnvironment(const QString &passwordFile,
                                        const QString &questionFile) const;
     QStringList destinationOf(const HostCommand &command) const;
+    HostShellOptions shellOptionsFor(const HostCommand &command);
     ProcessCall sshCall(const Job &job);
     QString userFor(const HostCommand &command) const;
     Login &loginFor(const HostCommand &command);

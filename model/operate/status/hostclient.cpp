@@ -188,6 +188,21 @@ NodeState HostClient::waitUntilJoined(const QString &observerNode, const QString
     return queryNodeStates({observerNode}, {u"--wait-for"_s, endpoints.join(u' ')}).first();
 }
 
+std::function<NodeOutput(const CancelCheck &)> HostClient::prepare(const QString &name,
+                                                                   const QString &command)
+{
+    ScriptCall call = scriptOf(name);
+    call.arguments.prepend(command);
+    if (!m_ssh)
+        return [this, call](const CancelCheck &isCancelled) {
+            return NodeClient::execute({call}, isCancelled).first();
+        };
+    return [send = m_ssh->prepare(hostCommandOf(call))](const CancelCheck &isCancelled) {
+        const HostResult result = send(isCancelled);
+        return result ? toNodeOutput(*result) : outputOfTransportError(result.error());
+    };
+}
+
 ScriptCall HostClient::scriptOf(const QString &name) const
 {
     const SshPlan &ssh = m_input.plan.ssh;
@@ -214,19 +229,24 @@ QList<NodeOutput> HostClient::execute(const QList<ScriptCall> &calls,
     m_shellByHost.clear(); // A hardened host allows only a few sessions on one connection.
     if (!m_ssh)
         return NodeClient::execute(calls, isCancelled);
-    using enum HostCommand::Privilege;
     QList<HostCommand> commands;
     for (const ScriptCall &call : calls)
-        commands.append({.host = node(call.node).ip,
-                         .script = call.script,
-                         .arguments = call.arguments,
-                         .privilege = m_access.access.owner.isEmpty() ? SshUser : Root,
-                         .timeout = call.timeout,
-                         .input = call.input});
+        commands.append(hostCommandOf(call));
     QList<NodeOutput> outputs;
     for (const HostResult &result : m_ssh->run(commands, isCancelled))
         outputs.append(result ? toNodeOutput(*result) : outputOfTransportError(result.error()));
     return outputs;
+}
+
+HostCommand HostClient::hostCommandOf(const ScriptCall &call) const
+{
+    using enum HostCommand::Privilege;
+    return {.host = node(call.node).ip,
+            .script = call.script,
+            .arguments = call.arguments,
+            .privilege = m_access.access.owner.isEmpty() ? SshUser : Root,
+            .timeout = call.timeout,
+            .input = call.input};
 }
 
 QStringList HostClient::bashCommandLine(const QString &name)

@@ -67,11 +67,16 @@ public:
     /// Waits until all of `nodes` have joined the cluster, or until the timeout expires. The joins
     /// are read from the server log of the running node `observerNode`, whose state is returned.
     NodeState waitUntilJoined(const QString &observerNode, const QStringList &nodes);
+    /// Returns a function that runs the script's `command` on the node `name`, which must have been
+    /// reached. Any thread may call it while this object exists.
+    std::function<NodeOutput(const CancelCheck &)> prepare(const QString &name,
+                                                           const QString &command);
 
 private:
     ScriptCall scriptOf(const QString &name) const override;
     QList<NodeOutput> execute(const QList<ScriptCall> &calls,
                               const CancelCheck &isCancelled) override;
+    HostCommand hostCommandOf(const ScriptCall &call) const;
     /// Returns the result of SshTransport::bashCommandLine() for the host of the node `name`, or an
     /// empty list if the nodes are on this computer.
     QStringList bashCommandLine(const QString &name);

@@ -43,6 +43,11 @@ table ip $rule_name {
 RULE
 }
 
+print_iptables_rule() {
+    expiry=$(date -u -d "@$(($(date +%s) + rule_seconds))" +%Y-%m-%dT%H:%M:%S)
+    say "-p tcp -m multiport --dports $event_ports -m time --datestop $expiry -j REJECT --reject-with tcp-reset"
+}
+
 # Adds or renews the firewall rule that blocks the ports on which the server receives events. Clients then fail over to another
 # receiver, or queue their events.
 write_rule() {
@@ -50,9 +55,8 @@ write_rule() {
         print_nft_rule | nft -f -
         return
     fi
-    expiry=$(date -u -d "@$(($(date +%s) + rule_seconds))" +%Y-%m-%dT%H:%M:%S)
     {
-        printf '%s\n' '*filter' ":$rule_name - [0:0]" "-A $rule_name -p tcp -m multiport --dports $event_ports -m time --datestop $expiry -j REJECT --reject-with tcp-reset"
+        printf '%s\n' '*filter' ":$rule_name - [0:0]" "-A $rule_name $(print_iptables_rule)"
         iptables -S INPUT | grep -q -e "-j $rule_name\$" || say "-I INPUT -j $rule_name"
         say COMMIT
     } | TZ=UTC iptables-restore --noflush

@@ -59,7 +59,7 @@ if [ -z "${is_library:-}" ]; then
     [ -z "$hosts_file" ] || [ "$user" != 0 ] || manages_hosts=1
     case $command in
     install | undo | inspect) "run_${command}_on_host" ;;
-    lock | unlock | prune | check | start | stop | restart | log | keystore | stream | close | open | signin) "run_$command" ;;
+    lock | unlock | prune | check | start | stop | restart | log | keystore | stream | close | renew | open | signin) "run_$command" ;;
     *) refuse "\"$command\" is not a command" ;;
     esac
 fi

@@ -1,4 +1,4 @@
-# The commands "close" and "open", with which a run keeps the publishers away from a receiver. guard/events.sh has the firewall rule.
+# The commands "close", "renew" and "open", with which a run keeps the publishers away from a receiver. guard/events.sh has the firewall rule.
 
 run_close() {
     require_firewall
@@ -7,6 +7,16 @@ run_close() {
     require_deployment_lock
     close_event_ports
     report closed_at "$(print_log_size)"
+}
+
+# Replaces the rule in one transaction, which fails if there is none. It therefore cannot undo an "open" that runs at the same time.
+run_renew() {
+    require_firewall
+    if [ "$firewall" = nft ]; then
+        print_nft_rule | sed '/^add table/d' | nft -f -
+    else
+        printf '%s\n' '*filter' "-R $rule_name 1 $(print_iptables_rule)" COMMIT | TZ=UTC iptables-restore --noflush
+    fi 2>/dev/null || refuse "the event ports are not closed"
 }
 
 # Prints the last line about this receiver's role in its pair, or about the state that it has copied as the standby.

@@ -1,6 +1,7 @@
 #include "base/plan/secrets.h"
 #include "base/profile/profilecatalog.h"
 #include "base/support/fileio.h"
+#include "base/support/processcalls.h"
 #include "cli/frame/cli.h"
 #include "operate/rollout/deployonhosts.h"
 #include "setup/output/documenttemplate.h"
@@ -11,7 +12,6 @@
 #include "support/serverprocess.h"
 #include "support/testmain.h"
 
-#include <QProcess>
 #include <QRegularExpression>
 #include <QTest>
 
@@ -58,13 +58,29 @@ class TestFullStop : public QObject {
         return batches.join(u", "_s);
     }
 
+    static QByteArray runNft(const QString &command)
+    {
+        const ProcessCallResult result = runProcessCall({test::findProgram(u"nft"_s), {command}});
+        return result.hasSucceeded() ? result.output : result.failureText().toUtf8();
+    }
+
+    /// Empties the rules of both receivers as their expiry would, and waits for their renewal.
+    static void verifyThatExpiredRulesAreRenewed()
+    {
+        constexpr int kTimeoutMs = 240'000;
+        const auto countRules = [] { return runNft(u"list ruleset"_s).count("elements"); };
+        const QString tables = QString::fromUtf8(runNft(u"list tables"_s));
+        const qsizetype ruleCount = countRules();
+        QVERIFY(ruleCount > 0);
+        for (QString table : tables.split(u'\n', Qt::SkipEmptyParts))
+            QCOMPARE(runNft(table.replace("table"_L1, "flush set"_L1) + u" ports"_s), QByteArray());
+        QTRY_COMPARE_WITH_TIMEOUT(countRules(), ruleCount, kTimeoutMs);
+    }
+
     void verifyRunningWithOpenPorts() const
     {
         QCOMPARE(m_pair->java.runningServerCount(), 2);
-        QProcess nft;
-        nft.start(test::findProgram(u"nft"_s), {u"list"_s, u"ruleset"_s});
-        QVERIFY(nft.waitForFinished(-1));
-        QCOMPARE(nft.readAllStandardOutput(), QByteArray());
+        QCOMPARE(runNft(u"list ruleset"_s), QByteArray());
         const QByteArray log =
             readFile(m_pair->plan.nodes[0].home + u"/repository/logs/wso2carbon.log"_s).value();
         QVERIFY(log.lastIndexOf("Became CEP HA Active") > log.lastIndexOf("Became CEP HA Passive"));
@@ -93,6 +109,7 @@ private slots:
         DAS_RUN_STEP(failed_start_rolls_all_nodes_back());
         DAS_RUN_STEP(undo_stops_all_servers_behind_closed_ports());
         DAS_RUN_STEP(request_to_stop_does_not_leave_the_cluster_down());
+        DAS_RUN_STEP(ports_stay_closed_while_the_run_waits());
         DAS_RUN_STEP(rolling_restart_makes_the_first_receiver_active_again());
         DAS_RUN_STEP(rolling_deployment_refuses_a_change_that_needs_a_full_stop());
         DAS_RUN_STEP(restart_with_open_ports_needs_a_confirmation());
@@ -170,6 +187,20 @@ private:
         QVERIFY(hasStopBegun);
         QCOMPARE(takeCommands(),
                  u"close 2, close 1, stop 2, stop 1, start 1, start 1 start 2, open 1, open 2"_s);
+        verifyRunningWithOpenPorts();
+    }
+
+    void ports_stay_closed_while_the_run_waits()
+    {
+        bool hasWaited = false;
+        RunCallbacks callbacks;
+        callbacks.reportProgress = [&hasWaited](const QList<NodeProgress> &nodes) {
+            if (nodes.last().activity == "stops"_L1 && !std::exchange(hasWaited, true))
+                verifyThatExpiredRulesAreRenewed();
+        };
+        QVERIFY_OK(restart({}, callbacks));
+        QVERIFY(hasWaited);
+        takeCommands();
         verifyRunningWithOpenPorts();
     }
 

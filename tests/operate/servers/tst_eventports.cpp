@@ -204,6 +204,23 @@ private slots:
         openPorts();
     }
 
+    void renewal_closes_expired_ports_but_never_opened_ones()
+    {
+        m_fixture->editScript = [](QByteArray script) {
+            return script.replace("rule_seconds=300", "rule_seconds=1");
+        };
+        startNodeCommand(u"close"_s);
+        verifyExit(0);
+        QTRY_VERIFY_WITH_TIMEOUT(isPortOpen(), kTimeoutMs);
+        m_fixture->editScript = [](const QByteArray &script) { return script; };
+        startNodeCommand(u"renew"_s);
+        verifyExit(0);
+        QVERIFY(!isPortOpen());
+        openPorts();
+        startNodeCommand(u"renew"_s);
+        verifyExitWithOpenPorts(2, "are not closed");
+    }
+
     void standby_opens_its_ports_only_when_it_has_taken_over()
     {
         appendToServerLog("Became CEP HA Passive Member");
@@ -234,6 +251,14 @@ private slots:
         QCOMPARE(serverStartCount(), 0);
         QTcpServer previousServer;
         QVERIFY(previousServer.listen(QHostAddress::LocalHost, 4100));
+        QTRY_COMPARE_WITH_TIMEOUT(serverStartCount(), 1, kTimeoutMs);
+        appendEventStoreLogLines();
+        verifyExit(0);
+    }
+
+    void start_does_not_wait_forever_for_the_earlier_server()
+    {
+        startNodeCommand(u"start"_s, {u"--after"_s, u"127.0.0.1:4100"_s, u"--latest"_s, u"1"_s});
         QTRY_COMPARE_WITH_TIMEOUT(serverStartCount(), 1, kTimeoutMs);
         appendEventStoreLogLines();
         verifyExit(0);
