@@ -112,15 +112,19 @@ has_run() { # FOLDER
     return 1
 }
 
-# Succeeds if the last server process has logged the end of its shutdown. Spark can keep the process alive for many
-# minutes after that (facts: launcher, remaining process). A new process writes its process ID before it logs anything.
+# Succeeds if only Spark keeps the last server process from ending, which can last many minutes (facts: launcher, remaining
+# process). A new process writes its process ID before it logs anything.
 has_halted() {
     pid_file=$server_home/wso2carbon.pid
     if as_owner test -e "$pid_file" && ! as_owner test "$home/$log" -nt "$pid_file"; then
         return 1
     fi
     as_owner tail -c 1048576 "$home/$log" 2>/dev/null |
-        grep -a -o -E 'Starting WSO2 Carbon|Halting JVM' | tail -n 1 | grep -q Halting
+        grep -a -o -E 'Starting WSO2 Carbon|Shutting down OSGi framework|message = StopExecutors|Halting JVM' | awk '
+            /^Starting/ { is_in_last_phase = has_halted = 0 }
+            /OSGi/ { is_in_last_phase = 1 }
+            /^Halting/ || (is_in_last_phase && /StopExecutors/) { has_halted = 1 }
+            END { exit !has_halted }'
 }
 
 # Succeeds if Subversion has filled the working copy. A file has a checksum there only once the repository has it.
@@ -387,7 +391,11 @@ wait_for_previous_node() { # HOST PORT NAME
         return 0
     fi
     say "Waiting for $3 ($1:$2), which starts before $node."
-    until connect "$1" "$2" || [ "$(date +%s)" -ge "$deadline" ]; do
+    until connect "$1" "$2"; do
+        if [ "$(date +%s)" -ge "$deadline" ]; then
+            say "$3 has not responded, so $node starts before it."
+            return 0
+        fi
         sleep 1
     done
 }
@@ -868,7 +876,7 @@ stop_server() {
             halted_seconds=0
         fi
         if [ "$halted_seconds" = "$grace_seconds" ] && kill -9 "$process"; then
-            say "The server had shut down, but its process did not end, so it was killed."
+            say "The server had ended its work, but its process did not end, so it was killed."
         fi
         sleep 1
         waited=$((waited + 1))

@@ -14,7 +14,7 @@ kill_server_of_other_user() { # PROCESS
     [ ! -d "/proc/$1" ] || [ "$(cd -- "$server_home" && pwd -P)" != "$server_home" ] || kill "$1"
 }
 
-# Waits for the end of a server that has shut down. Spark can keep its process alive for many minutes, so that is killed after half
+# Waits for the end of a server that has ended its work. Spark can keep its process alive for many minutes, so that is killed after half
 # a minute (facts: launcher, remaining process).
 end_halted_server() {
     kill_time=$(($(date +%s) + (timeout < 60 ? timeout / 2 : 30)))
@@ -22,7 +22,7 @@ end_halted_server() {
         if [ "$(date +%s)" -gt "$kill_time" ]; then
             # shellcheck disable=SC2016 # The other shell expands the text. Not every host has a program named kill.
             as_owner sh -c 'kill -KILL "$0"' "$halted_server" 2>/dev/null &&
-                report warning "the server had shut down, but its process did not end, so it was killed" && sleep 1
+                report warning "the server had ended its work, but its process did not end, so it was killed" && sleep 1
             return 0
         fi
         pause

@@ -192,7 +192,7 @@ private slots:
         QFile log(m_fixture->home + u"/repository/logs/wso2carbon.log"_s);
         QVERIFY(log.open(QIODevice::Append) && log.write("Halting JVM\n") > 0 && log.flush());
         VERIFY_EXIT(0, command);
-        QVERIFY2(m_lastRun.output.contains("warning=the server had shut down"_L1),
+        QVERIFY2(m_lastRun.output.contains("warning=the server had ended its work"_L1),
                  qPrintable(m_lastRun.output));
         QCOMPARE(readFile(arguments).value_or(QByteArray()), QByteArray());
         QCOMPARE(m_lastRun.output.contains("started_in=1"_L1), command == "start"_L1);

@@ -603,13 +603,27 @@ private slots:
         QCOMPARE(ownFile(application), "application");
     }
 
-    void process_is_killed_only_after_the_server_has_shut_down()
+    void process_is_killed_only_after_the_server_has_ended_its_work_data()
     {
+        QTest::addColumn<QByteArray>("tooEarly");
+        QTest::addColumn<QByteArray>("end");
+        const QByteArray lastPhase = "Shutting down OSGi framework...\n";
+        const QByteArray deadlock =
+            "Error sending message [message = StopExecutors] in 1 attempts\n";
+        QTest::newRow("shutdown is complete") << lastPhase << "Halting JVM\n"_ba;
+        QTest::newRow("deadlock of Spark") << deadlock << lastPhase + deadlock;
+    }
+
+    void process_is_killed_only_after_the_server_has_ended_its_work()
+    {
+        QFETCH(const QByteArray, tooEarly);
+        QFETCH(const QByteArray, end);
         setServerBehavior("trap '' TERM\n" + kStarted);
         QCOMPARE(installNewBundle().exitCode, 0);
         QCOMPARE(start().exitCode, 0);
+        createOwnFile(u"repository/logs/wso2carbon.log"_s, tooEarly);
         VERIFY_RUN(run(u"stop"_s), 3, "[stalled]");
-        createOwnFile(u"repository/logs/wso2carbon.log"_s, "Halting JVM\n");
+        createOwnFile(u"repository/logs/wso2carbon.log"_s, end);
         VERIFY_RUN(run(u"stop"_s), 0, "so it was killed");
     }
 };
