@@ -85,14 +85,14 @@ class TestComputerFaults : public QObject {
         return paths;
     }
     /// Leaves the disk `count` more blocks or inodes, whichever `resource` names.
-    void limitDisk(const QByteArray &resource, quint64 count) const
+    void limitDisk(const QByteArray &resource, int count) const
     {
         const QByteArray disk = QFile::encodeName(path(u"disk"_s));
         struct statvfs usage{};
         QCOMPARE(::statvfs(disk.constData(), &usage), 0);
         const quint64 used = resource == "nr_blocks" ? usage.f_blocks - usage.f_bfree
                                                      : usage.f_files - usage.f_ffree;
-        const QByteArray options = resource + '=' + QByteArray::number(used + count);
+        const QByteArray options = resource + '=' + QByteArray::number(used + quint64(count));
         QCOMPARE(::mount(nullptr, disk.constData(), nullptr, MS_REMOUNT, options.constData()), 0);
     }
 
@@ -105,7 +105,7 @@ class TestComputerFaults : public QObject {
     /// Returns the number that follows `number` in a round of faults.
     static int next(int number) { return number + 1 + (test::isExhaustiveRun() ? 0 : number / 2); }
 
-    static constexpr quint64 kPlenty = 100'000;
+    static constexpr int kPlenty = 100'000;
 
 private slots:
     void initTestCase()
