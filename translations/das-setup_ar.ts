@@ -12838,6 +12838,10 @@
         <translation>تفتح منافذ أحداثها خلال دقيقة</translation>
     </message>
     <message>
+        <source>Its event ports may have opened too early, so events may be lost</source>
+        <translation>ربما فُتحت منافذ أحداثها مبكرًا، لذا قد تكون بعض الأحداث قد فُقدت</translation>
+    </message>
+    <message>
         <source>The event ports of %1 may still be closed. They open by themselves five minutes after the last step on its host.</source>
         <translation>ربما لا تزال منافذ الأحداث في %1 مغلقة. تُفتح تلقائيًا بعد خمس دقائق من آخر خطوة على مضيفها.</translation>
     </message>

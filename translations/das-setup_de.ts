@@ -12654,6 +12654,10 @@
         <translation>öffnet seine Ereignisports innerhalb einer Minute</translation>
     </message>
     <message>
+        <source>Its event ports may have opened too early, so events may be lost</source>
+        <translation>Seine Ereignisports haben sich möglicherweise zu früh geöffnet, daher können Ereignisse verloren sein</translation>
+    </message>
+    <message>
         <source>The event ports of %1 may still be closed. They open by themselves five minutes after the last step on its host.</source>
         <translation>Die Ereignisports von %1 sind möglicherweise noch geschlossen. Sie öffnen sich fünf Minuten nach dem letzten Schritt auf seinem Host von selbst.</translation>
     </message>

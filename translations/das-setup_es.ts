@@ -12654,6 +12654,10 @@
         <translation>abre sus puertos de eventos en un minuto como máximo</translation>
     </message>
     <message>
+        <source>Its event ports may have opened too early, so events may be lost</source>
+        <translation>Puede que sus puertos de eventos se hayan abierto demasiado pronto, por lo que pueden haberse perdido eventos</translation>
+    </message>
+    <message>
         <source>The event ports of %1 may still be closed. They open by themselves five minutes after the last step on its host.</source>
         <translation>Puede que los puertos de eventos de %1 sigan cerrados. Se abren solos cinco minutos después del último paso en su host.</translation>
     </message>

@@ -12654,6 +12654,10 @@
         <translation>abre suas portas de eventos em até um minuto</translation>
     </message>
     <message>
+        <source>Its event ports may have opened too early, so events may be lost</source>
+        <translation>Suas portas de eventos podem ter se aberto cedo demais, então eventos podem ter sido perdidos</translation>
+    </message>
+    <message>
         <source>The event ports of %1 may still be closed. They open by themselves five minutes after the last step on its host.</source>
         <translation>As portas de eventos de %1 ainda podem estar fechadas. Elas se abrem sozinhas cinco minutos após a última etapa no host dele.</translation>
     </message>

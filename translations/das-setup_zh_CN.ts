@@ -12608,6 +12608,10 @@
         <translation>在一分钟内开放其事件端口</translation>
     </message>
     <message>
+        <source>Its event ports may have opened too early, so events may be lost</source>
+        <translation>其事件端口可能过早开放，因此可能有事件丢失</translation>
+    </message>
+    <message>
         <source>The event ports of %1 may still be closed. They open by themselves five minutes after the last step on its host.</source>
         <translation>%1 的事件端口可能仍处于关闭状态。它们会在其主机上最后一个步骤的五分钟后自动开放。</translation>
     </message>

@@ -3,7 +3,6 @@
 #include "base/plan/storedplan.h"
 #include "base/profile/startline.h"
 #include "base/support/text.h"
-#include "operate/rollout/rulerenewal.h"
 #include "operate/rollout/serversteps.h"
 #include "setup/output/nodebundles.h"
 
@@ -155,9 +154,9 @@ NodeResult<> EventPorts::closeFor(const StepBatch &batch)
                 m_run.progressForNode(nodes[i]).warnings.append(text);
             continue;
         }
-        ClosedReceiver &receiver = m_closedByNode[nodes[i]];
-        receiver.logSize = reportedValue(outputs[i], "closed_at"_L1);
-        receiver.ruleRenewal = startRuleRenewal(m_run.hosts, nodes[i]);
+        m_closedByNode.try_emplace(nodes[i], m_run.hosts, nodes[i]);
+        if (!outputs[i].failure)
+            m_closedByNode.at(nodes[i]).logSize = reportedValue(outputs[i], "closed_at"_L1);
         if (wasOpen && closesAll)
             drainingNodes.append(nodes[i]);
     }
@@ -173,12 +172,13 @@ QList<NodeOutput> EventPorts::sendAndReopen(const StepBatch &batch, QList<StepCo
 {
     const QString receiver = chooseReceiverToReopen(batch);
     if (!receiver.isEmpty()) {
+        warnIfRuleHasLapsed(receiver);
         QStringList leaving;
         for (const NodeStep &step : batch) {
             if (disturbsEvents(step))
                 leaving.append(step.node);
         }
-        QStringList arguments{u"open"_s, u"--closed-at"_s, m_closedByNode[receiver].logSize};
+        QStringList arguments{u"open"_s, u"--closed-at"_s, m_closedByNode.at(receiver).logSize};
         if (stopsPartnerOf(receiver, batch))
             arguments += {u"--until"_s, u"active"_s};
         commands.append({receiver, arguments + partnersOption(m_run, leaving)});
@@ -269,11 +269,23 @@ QString EventPorts::chooseReceiverToReopen(const StepBatch &batch) const
     return candidates.value(0);
 }
 
+void EventPorts::warnIfRuleHasLapsed(const QString &node)
+{
+    const QString warning =
+        Text::tr("Its event ports may have opened too early, so events may be lost");
+    QStringList &warnings = m_run.progressForNode(node).warnings;
+    if (m_closedByNode.at(node).renewal.hasLapsed() && !warnings.contains(warning))
+        warnings.append(warning);
+}
+
 void EventPorts::openNow(const QStringList &nodes)
 {
+    for (const QString &node : nodes) {
+        warnIfRuleHasLapsed(node);
+        m_closedByNode.erase(node);
+    }
     const QList<NodeOutput> outputs = sendToEach(m_run, nodes, u"open"_s);
     for (qsizetype i = 0; i < nodes.size(); ++i) {
-        m_closedByNode.erase(nodes[i]);
         if (outputs[i].failure)
             m_run.addWarning(Text::tr("The event ports of %1 may still be closed. They open by "
                                       "themselves five minutes after the last step on its host.")

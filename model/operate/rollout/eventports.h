@@ -4,6 +4,7 @@
 /// Keeps the publishers away from the receivers while servers stop and start, so that they queue
 /// their events (facts: event processing, full stop) (facts: event processing, rolling restart).
 
+#include "operate/rollout/rulerenewal.h"
 #include "operate/rollout/schedule.h"
 #include "operate/status/serverconnection.h"
 #include "setup/run/stepcommands.h"
@@ -12,7 +13,6 @@
 
 #include <chrono>
 #include <map>
-#include <thread>
 
 namespace das {
 
@@ -56,8 +56,10 @@ public:
 
 private:
     struct ClosedReceiver {
+        ClosedReceiver(HostClient &hosts, const QString &node) : renewal(hosts, node) {}
+
         QString logSize; ///< The size in bytes that its log had when the ports were last closed.
-        std::jthread ruleRenewal;
+        RuleRenewal renewal;
     };
 
     QStringList runningReceivers() const;
@@ -67,6 +69,7 @@ private:
     /// Returns true if `batch` stops the other receiver of the pair to which `node` belongs.
     bool stopsPartnerOf(const QString &node, const StepBatch &batch) const;
     QString chooseReceiverToReopen(const StepBatch &batch) const;
+    void warnIfRuleHasLapsed(const QString &node);
     void openNow(const QStringList &nodes);
     /// Shows `activity` for `nodes` until `deadline`, or until the user makes the request
     /// `endedBy`.

@@ -9,8 +9,9 @@ namespace das {
 
 namespace {
 
-/// The rule lasts five minutes, so several renewals in a row may fail.
+constexpr std::chrono::minutes kRuleLifetime{5}; ///< resources/node/guard/events.sh sets it.
 constexpr std::chrono::seconds kRenewalInterval{30};
+constexpr std::chrono::seconds kRenewalTimeout{60};
 
 /// Returns false as soon as the thread is asked to stop.
 bool waitForNextRenewal(const std::stop_token &stop)
@@ -23,20 +24,31 @@ bool waitForNextRenewal(const std::stop_token &stop)
 
 } // namespace
 
-std::jthread startRuleRenewal(HostClient &hosts, const QString &node)
+RuleRenewal::RuleRenewal(HostClient &hosts, const QString &node)
+    : m_node(node),
+      m_renew(hosts.prepare(node, u"renew"_s, kRenewalTimeout)),
+      m_thread([this](const std::stop_token &stop) { renewUntil(stop); })
 {
-    return std::jthread(
-        [node, renew = hosts.prepare(node, u"renew"_s)](const std::stop_token &stop) {
-            while (waitForNextRenewal(stop)) {
-                const std::optional<NodeFailure> failure =
-                    renew([&stop] { return stop.stop_requested(); }).failure;
-                if (!failure)
-                    continue;
-                qCInfo(lcRollout).noquote() << "renew on" << node + u':' << failure->cause;
-                if (failure->dependsOnSshUser)
-                    return; // Repeated attempts could lock the user out.
-            }
-        });
+}
+
+bool RuleRenewal::hasLapsed() const
+{
+    return m_hasLapsed || Clock::now() - m_renewedAt.load() > kRuleLifetime;
+}
+
+void RuleRenewal::renewUntil(const std::stop_token &stop)
+{
+    while (waitForNextRenewal(stop)) {
+        const NodeOutput output = m_renew([&stop] { return stop.stop_requested(); });
+        m_hasLapsed = hasLapsed() || output.exitCode == kExitCodeRefused;
+        if (!output.failure) {
+            m_renewedAt = Clock::now();
+            continue;
+        }
+        qCInfo(lcRollout).noquote() << "renew on" << m_node + u':' << output.failure->cause;
+        if (output.failure->dependsOnSshUser)
+            return; // Repeated attempts could lock the user out.
+    }
 }
 
 } // namespace das

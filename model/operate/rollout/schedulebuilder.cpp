@@ -13,8 +13,14 @@ namespace das {
 namespace {
 
 constexpr qsizetype kMaxParallelServerStarts = 20;
-/// How long each server of a batch may take to open its cluster port, before the next one launches.
-constexpr std::chrono::seconds kLaunchInterval{60};
+
+/// Returns how long each of `count` servers may wait for the previous one. The sum is limited,
+/// because the queues of the publishers fill up meanwhile.
+std::chrono::seconds launchInterval(qsizetype count)
+{
+    using namespace std::chrono_literals;
+    return std::min<std::chrono::seconds>(60s, 210s / count);
+}
 
 /// Returns true if the Subversion repository may still lack the artifacts of the product pack.
 bool isFirstCommitPending(const ClusterState &state)
@@ -130,7 +136,7 @@ void ScheduleBuilder::start(const QStringList &nodes)
                                    .partnerIds =
                                        hasRun(node) ? partnersAmong(batch, node) : QStringList(),
                                    .previousNodeId = batch.value(position - 1),
-                                   .latestLaunch = position * kLaunchInterval};
+                                   .latestLaunch = position * launchInterval(batch.size())};
             });
         }
         m_runningNodes += group;

@@ -7,9 +7,6 @@ namespace das {
 
 namespace {
 
-/// The exit code with which the script says that it has changed nothing.
-constexpr int kRefusedExitCode = 2;
-
 struct StepCommandVisitor {
     const Rollout &run;
     const QString &node;
@@ -145,7 +142,7 @@ QList<NodeOutput> runStepsInParallel(Rollout &run, const StepBatch &batch)
     if (startsOrStopsServer(batch.first().action))
         recordBeginningOfIndexGap(run);
     if (const NodeResult<> closed = run.eventPorts.closeFor(batch); !closed) {
-        const NodeOutput refusal{.failure = closed.error(), .exitCode = kRefusedExitCode};
+        const NodeOutput refusal{.failure = closed.error(), .exitCode = kExitCodeRefused};
         // NOLINTNEXTLINE(modernize-return-braced-init-list): braces would suggest two elements.
         return QList<NodeOutput>(batch.size(), refusal);
     }

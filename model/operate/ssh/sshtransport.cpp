@@ -24,7 +24,6 @@ const QString kAskpassFile = u"askpass"_s;
 const QString kSshPasswordFile = u"ssh-password"_s;
 const QString kProxyErrorsSuffix = u".errors"_s;
 const QString kJumpQuestionFile = u"jump-question"_s;
-const QString kUnaskedQuestionFile = u"unasked-question"_s;
 const QString kTrustedKeysFile = u"trusted-keys"_s;
 
 /// The shell script that ssh runs (as SSH_ASKPASS) instead of prompting the user. It reads its
@@ -332,14 +331,17 @@ QList<HostResult> SshTransport::run(const QList<HostCommand> &commands,
 
 std::function<HostResult(const CancelCheck &)> SshTransport::prepare(const HostCommand &command)
 {
-    const ProcessCall call = sshCall({.command = command,
-                                      .questionFile = m_folder.filePath(kUnaskedQuestionFile),
-                                      .options = shellOptionsFor(command)});
-    return [call, delimiter = m_scriptOutputDelimiter,
+    const QString questionFile =
+        m_folder.filePath(u"prepared-question-%1"_s.arg(m_preparedCommandCount++));
+    const ProcessCall call = sshCall(
+        {.command = command, .questionFile = questionFile, .options = shellOptionsFor(command)});
+    return [call, questionFile, delimiter = m_scriptOutputDelimiter,
             user = userFor(command)](const CancelCheck &isCancelled) -> HostResult {
         const ProcessCallResult exit = runProcessCall(call, isCancelled);
         if (exit.reason != ProcessCallResult::Reason::Exited)
             return std::unexpected(explainAbortedCall(exit, call));
+        if (const std::optional<OpenQuestion> question = takeOpenQuestion(questionFile, user))
+            return std::unexpected(question->refusal);
         return toHostResult(parseHostShellReply(exit, delimiter), user);
     };
 }
@@ -396,9 +398,12 @@ SshTransport::Connection SshTransport::connectToJumpHosts(const QStringList &rou
             runProcessCalls({settingsCall(destinationArguments(key))}, isCancelled)
                 .first()
                 .output));
+    // A new connection gets the socket of the previous one, which prepared commands still name.
+    if (!m_jumpControlPaths.contains(key))
+        m_jumpControlPaths.insert(key, newControlPath());
     Connection connection =
         connectToJumpHosts(earlierHosts, isCancelled).and_then([&](const QString &proxy) {
-            return signInToJumpHost(route.last(), proxy, isCancelled)
+            return signInToJumpHost(route.last(), m_jumpControlPaths.value(key), proxy, isCancelled)
                 .transform_error([&route](TransportError refusal) {
                     refusal.cause = Text::tr("Jump host %1: %2").arg(route.last(), refusal.cause);
                     return refusal;
@@ -409,10 +414,10 @@ SshTransport::Connection SshTransport::connectToJumpHosts(const QStringList &rou
 }
 
 SshTransport::Connection SshTransport::signInToJumpHost(const QString &jumpHost,
+                                                        const QString &controlPath,
                                                         const QString &proxyControlPath,
                                                         const CancelCheck &isCancelled)
 {
-    const QString controlPath = newControlPath();
     const QString questionFile = m_folder.filePath(kJumpQuestionFile);
     TransportError refusal;
     for (int attempt = 0; attempt < kMaxSignInAttempts; ++attempt) {

@@ -121,8 +121,8 @@ private:
     /// Returns the connection to the last of `route`, after signing in to each jump host that is
     /// not connected yet.
     Connection connectToJumpHosts(const QStringList &route, const CancelCheck &isCancelled);
-    Connection signInToJumpHost(const QString &jumpHost, const QString &proxyControlPath,
-                                const CancelCheck &isCancelled);
+    Connection signInToJumpHost(const QString &jumpHost, const QString &controlPath,
+                                const QString &proxyControlPath, const CancelCheck &isCancelled);
     bool obtainJumpHostPassword(const QString &jumpHost);
     QString newControlPath();
     QProcessEnvironment sshEnvironment(const QString &passwordFile,
@@ -154,7 +154,9 @@ private:
     QHash<QString, Login> m_logins; ///< The logins by "USER@HOST".
     /// The jump hosts that were tried, by their route with commas.
     QHash<QString, Connection> m_jumpConnections;
+    QHash<QString, QString> m_jumpControlPaths; ///< The sockets of those routes.
     QStringList m_controlPaths;
+    int m_preparedCommandCount = 0;
     QByteArray m_trustedKeys; ///< The accepted fingerprints, one on each line.
     QList<HostKey> m_declinedHostKeys;
     QList<PasswordKind> m_askedPasswordKinds;

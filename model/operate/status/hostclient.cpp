@@ -188,11 +188,12 @@ NodeState HostClient::waitUntilJoined(const QString &observerNode, const QString
     return queryNodeStates({observerNode}, {u"--wait-for"_s, endpoints.join(u' ')}).first();
 }
 
-std::function<NodeOutput(const CancelCheck &)> HostClient::prepare(const QString &name,
-                                                                   const QString &command)
+HostClient::PreparedCommand HostClient::prepare(const QString &name, const QString &command,
+                                                std::chrono::seconds timeout)
 {
     ScriptCall call = scriptOf(name);
     call.arguments.prepend(command);
+    call.timeout = timeout;
     if (!m_ssh)
         return [this, call](const CancelCheck &isCancelled) {
             return NodeClient::execute({call}, isCancelled).first();

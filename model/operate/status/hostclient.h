@@ -36,6 +36,8 @@ struct NodeAccess {
 /// servers. `input` must outlive the object.
 class HostClient final : public NodeClient {
 public:
+    using PreparedCommand = std::function<NodeOutput(const CancelCheck &)>;
+
     HostClient(const DeploymentInput &input, NodeAccess access);
 
     /// Registers a node that is no longer in the plan, under the name KnownNode::displayName().
@@ -69,8 +71,8 @@ public:
     NodeState waitUntilJoined(const QString &observerNode, const QStringList &nodes);
     /// Returns a function that runs the script's `command` on the node `name`, which must have been
     /// reached. Any thread may call it while this object exists.
-    std::function<NodeOutput(const CancelCheck &)> prepare(const QString &name,
-                                                           const QString &command);
+    PreparedCommand prepare(const QString &name, const QString &command,
+                            std::chrono::seconds timeout);
 
 private:
     ScriptCall scriptOf(const QString &name) const override;

@@ -14,6 +14,8 @@ namespace das {
 
 /// The exit code with which a command with the option --check reports that it would change files.
 inline constexpr int kExitCodeHasChanges = 1;
+/// The exit code with which the script says that it has changed nothing.
+inline constexpr int kExitCodeRefused = 2;
 
 /// The exit code and output of one invocation of the script on a node.
 struct NodeOutput {

@@ -4,7 +4,7 @@
 # A firewall rule blocks the ports on which the server receives events. The commands "close" and "open" set and remove it. In case
 # "open" never comes, the rule expires unless it is renewed. It is never saved, so a reboot removes it too.
 
-rule_seconds=300 # model/operate/rollout/eventports.cpp tells the user this time.
+rule_seconds=300 # model/operate/rollout/rulerenewal.cpp and the messages know this time.
 rule_name=das_setup_${event_ports%%,*}
 start_rule_name=${rule_name}_start # The rule of portguard.sh, which belongs to no run.
 

@@ -16,7 +16,7 @@ run_renew() {
         print_nft_rule | sed '/^add table/d' | nft -f -
     else
         printf '%s\n' '*filter' "-R $rule_name 1 $(print_iptables_rule)" COMMIT | TZ=UTC iptables-restore --noflush
-    fi 2>/dev/null || refuse "the event ports are not closed"
+    fi || refuse "the firewall rule $rule_name is missing, or cannot be changed"
 }
 
 # Prints the last line about this receiver's role in its pair, or about the state that it has copied as the standby.

@@ -26,6 +26,8 @@ namespace das::tst_fullstop {
 class TestFullStop : public QObject {
     Q_OBJECT
 
+    static constexpr int kTimeoutMs = 300'000;
+
     test::NetworkSandbox m_network;
     std::optional<test::ReceiverPair> m_pair;
 
@@ -64,10 +66,9 @@ class TestFullStop : public QObject {
         return result.hasSucceeded() ? result.output : result.failureText().toUtf8();
     }
 
-    /// Empties the rules of both receivers as their expiry would, and waits for their renewal.
+    /// Empties the rules of the receivers as their expiry would, and waits for their renewal.
     static void verifyThatExpiredRulesAreRenewed()
     {
-        constexpr int kTimeoutMs = 240'000;
         const auto countRules = [] { return runNft(u"list ruleset"_s).count("elements"); };
         const QString tables = QString::fromUtf8(runNft(u"list tables"_s));
         const qsizetype ruleCount = countRules();
@@ -75,6 +76,17 @@ class TestFullStop : public QObject {
         for (QString table : tables.split(u'\n', Qt::SkipEmptyParts))
             QCOMPARE(runNft(table.replace("table"_L1, "flush set"_L1) + u" ports"_s), QByteArray());
         QTRY_COMPARE_WITH_TIMEOUT(countRules(), ruleCount, kTimeoutMs);
+    }
+
+    /// Removes all rules as a reload of the firewall would, and waits until the run has noticed it.
+    void removeRules() const
+    {
+        const auto countRenewals = [this] {
+            return readFile(m_pair->path(u"calls"_s))->count("receiver1 renew");
+        };
+        QCOMPARE(runNft(u"flush ruleset"_s), QByteArray());
+        const qsizetype earlierCount = countRenewals();
+        QTRY_VERIFY_WITH_TIMEOUT(countRenewals() >= earlierCount + 2, kTimeoutMs);
     }
 
     void verifyRunningWithOpenPorts() const
@@ -109,7 +121,7 @@ private slots:
         DAS_RUN_STEP(failed_start_rolls_all_nodes_back());
         DAS_RUN_STEP(undo_stops_all_servers_behind_closed_ports());
         DAS_RUN_STEP(request_to_stop_does_not_leave_the_cluster_down());
-        DAS_RUN_STEP(ports_stay_closed_while_the_run_waits());
+        DAS_RUN_STEP(waiting_run_renews_the_rules_and_reports_their_loss());
         DAS_RUN_STEP(rolling_restart_makes_the_first_receiver_active_again());
         DAS_RUN_STEP(rolling_deployment_refuses_a_change_that_needs_a_full_stop());
         DAS_RUN_STEP(restart_with_open_ports_needs_a_confirmation());
@@ -190,16 +202,19 @@ private:
         verifyRunningWithOpenPorts();
     }
 
-    void ports_stay_closed_while_the_run_waits()
+    void waiting_run_renews_the_rules_and_reports_their_loss()
     {
         bool hasWaited = false;
         RunCallbacks callbacks;
-        callbacks.reportProgress = [&hasWaited](const QList<NodeProgress> &nodes) {
-            if (nodes.last().activity == "stops"_L1 && !std::exchange(hasWaited, true))
-                verifyThatExpiredRulesAreRenewed();
+        callbacks.reportProgress = [&](const QList<NodeProgress> &nodes) {
+            if (nodes.last().activity != "stops"_L1 || std::exchange(hasWaited, true))
+                return;
+            verifyThatExpiredRulesAreRenewed();
+            removeRules();
         };
-        QVERIFY_OK(restart({}, callbacks));
-        QVERIFY(hasWaited);
+        const Result<RolloutResult> result = restart({}, callbacks);
+        QVERIFY_OK(result);
+        QCOMPARE(result->nodes.first().warnings.filter(u"opened too early"_s).size(), 1);
         takeCommands();
         verifyRunningWithOpenPorts();
     }
@@ -220,6 +235,7 @@ private:
         QVERIFY(activities.contains("runs for two minutes before it takes over"_L1));
         QVERIFY(result->review.value_or(Review()).eventLossWarning.contains(
             "Spark can lose its application"_L1));
+        QCOMPARE(result->nodes.first().warnings.filter(u"opened too early"_s), QStringList());
         // The stand-in never logs that it has copied the state.
         QCOMPARE(result->nodes.first().warnings.filter(u"had copied the state"_s).size(), 1);
         verifyRunningWithOpenPorts();

@@ -218,7 +218,7 @@ private slots:
         QVERIFY(!isPortOpen());
         openPorts();
         startNodeCommand(u"renew"_s);
-        verifyExitWithOpenPorts(2, "are not closed");
+        verifyExitWithOpenPorts(2, "is missing");
     }
 
     void standby_opens_its_ports_only_when_it_has_taken_over()

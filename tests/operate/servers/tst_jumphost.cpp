@@ -7,6 +7,7 @@
 #include "support/sshwrapper.h"
 #include "support/testmain.h"
 
+#include <QDir>
 #include <QTest>
 
 #include <unistd.h>
@@ -114,6 +115,24 @@ private slots:
                  u"key of gateway, Password for the jump host gateway, key of node1"_s);
         QCOMPARE(countInLog("Accepted password"), 1);
         QCOMPARE(countInLog("Failed password"), 0);
+    }
+
+    void prepared_command_outlasts_the_connection_to_the_jump_host()
+    {
+        SshTransport transport({.jumpHost = u"gateway"_s}, answerWith(kPassword));
+        QCOMPARE(reachNodes(transport), u"ok"_s);
+        const auto send = transport.prepare({u"node1"_s, "echo answer"});
+        const QString socketOption = transport.bashCommandLine(u"node1"_s).filter(u"-S/"_s).first();
+        const QDir folder = QFileInfo(socketOption.mid(2)).dir();
+        const auto listSockets = [&folder] {
+            return QDir(folder.path()).entryInfoList({u"c?"_s}, QDir::System);
+        };
+        for (const QFileInfo &socket : listSockets())
+            runProcessCall({u"ssh"_s, {u"-Oexit"_s, u"-S"_s + socket.filePath(), u"host"_s}});
+        QTRY_VERIFY_WITH_TIMEOUT(listSockets().isEmpty(), 60'000);
+        QVERIFY(transport.run({{u"node2"_s, "true"}}, {}).first());
+        QCOMPARE(send({}).value_or(ScriptOutput()).output, "answer\n");
+        QCOMPARE(countInLog("Accepted password"), 2);
     }
 
     void jump_host_can_take_the_user_of_the_node()
