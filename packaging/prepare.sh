@@ -6,7 +6,7 @@
 
 # These settings let ccache work with precompiled headers, and reuse its results in another checkout.
 export CCACHE_BASEDIR="$PWD" CCACHE_DEPEND=1
-export CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime,locale
+export CCACHE_SLOPPINESS=pch_defines,time_macros,locale
 
 compiler_megabytes=1600 # The largest object needs 1,340 MB with GCC 16.
 test_megabytes=500      # The largest test needs 435 MB.
