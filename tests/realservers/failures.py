@@ -18,7 +18,6 @@ import world
 RESTART_COUNT = 35
 RECOVERY_SECONDS = 60
 STOCK = Path(os.environ.get('DAS_SETUP_STOCK', '/nonexistent')).resolve() / 'wso2das-3.1.0'
-JAVA = world.STORE / 'java/bin'
 LIBRARIES = world.FOLDER / 'libraries'
 KERNEL_JARS = re.compile(r'/plugins/(org.wso2.carbon.(utils|base|user.api|ndatasource.\w+)|org.wso2.securevault|org.eclipse.osgi|axiom|'
                          r'tomcat-servlet-api|commons-(collections|io|lang))_|/bin/tomcat-juli|/lib/(xercesImpl|xml-apis)')
@@ -88,7 +87,7 @@ class Writers:
         datasources = ElementTree.parse(home / 'repository/conf/datasources/analytics-datasources.xml')
         (home / 'pool.xml').write_bytes(ElementTree.tostring(datasources.find(".//datasource[name='WSO2_ANALYTICS_EVENT_STORE_DB']//configuration")))
         with (home / 'log').open('w') as log:
-            self.process = subprocess.Popen([JAVA / 'java', f'-Dcarbon.home={home}', '-cp', f'{class_path()}:{driver_jar(driver)}', 'Writers', home / 'pool.xml'],
+            self.process = subprocess.Popen([world.JAVA / 'java', f'-Dcarbon.home={home}', '-cp', f'{class_path()}:{driver_jar(driver)}', 'Writers', home / 'pool.xml'],
                                             text=True, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log)
         world.wait_for(lambda: self.counts().acknowledged > 500, 60, 'the first writes')
 
@@ -155,7 +154,7 @@ def collect_libraries(folder, *components):
 
 def compile_writers():
     collect_libraries(LIBRARIES, 'datasource')
-    subprocess.run([JAVA / 'javac', '-cp', class_path(), '-d', LIBRARIES, world.HERE / 'java/store/Writers.java'], check=True)
+    subprocess.run([world.JAVA / 'javac', '-cp', class_path(), '-d', LIBRARIES, world.HERE / 'java/store/Writers.java'], check=True)
 
 
 def plan_for(name, server, hosts, driver, options='', inno_db=True):

@@ -69,9 +69,9 @@ class Hdfs:
 
 def compare_hdfs(title, state, user, works=False):
     """Compares the HDFS connection test with a client that writes a file, both as `user`."""
-    plan = world.write_plan('hadoop')
+    plan = world.write_plan('hadoop', ssh={'owner': user})
     environment = {'HADOOP_USER_NAME': user}
-    world.print_row(title, state, world.test_connection(plan, 'hdfs', environment),
+    world.print_row(title, state, world.test_connection(plan, 'hdfs'),
                     world.run_client(world.java_command('hadoop-2.7.2', 'Files', world.datasource_folder(plan)), environment),
                     works=works)
 
@@ -108,7 +108,7 @@ class HBase:
             hbase_master_wait_on_regionservers_interval=500, hbase_master_wait_on_regionservers_timeout=1500, **self.settings,
             **{f'hbase_{kind}_hostname': host, f'hbase_{kind}_ipc_address': world.HOSTS[host],
                f'hbase_{kind}_port': port})
-        return world.Server(host, world.java_command(self.hdfs.jars, 'Old', f'org.apache.hadoop.hbase.{name}', 'start',
+        return world.Server(host, world.java_command(self.hdfs.jars, f'org.apache.hadoop.hbase.{name}', 'start',
                                                      conf=folder), world.HOSTS[host], port)
 
     def wait_until_ready(self):
@@ -134,8 +134,8 @@ def run_failover():
         world.run_client(command(name, 'org.apache.hadoop.hdfs.tools.DFSHAAdmin', f'-transitionTo{state}', name))
 
     def compare(state, expected_status):
-        plan = world.write_plan('namenodes', eventStore__nameNodes=list(addresses.values()))
-        result = world.test_connection(plan, 'hdfs', {'HADOOP_USER_NAME': 'root'})
+        plan = world.write_plan('namenodes', eventStore__nameNodes=list(addresses.values()), ssh={'owner': 'root'})
+        result = world.test_connection(plan, 'hdfs')
         client_result = world.run_client(world.java_command('hadoop-2.7.2', 'Files', world.datasource_folder(plan)), timeout=30)
         world.print_row('HDFS with two NameNodes', state, result, client_result,
                         works=expected_status != 'failed', expected_status=expected_status)

@@ -44,6 +44,8 @@ class Database:
     def start(self):
         self.server = world.Server(self.name, self.command, self.host, 3306)
         world.wait_for((self.folder / 'socket').exists, 30, f'the socket of {self.title}')
+        if '--wsrep-on' in self.command:
+            world.wait_for(lambda: 'ON' in self.sql("SHOW STATUS LIKE 'wsrep_ready'"), 30, 'Galera')
 
     def sql(self, statements):
         process = subprocess.run(['mariadb', '--no-defaults', '--skip-ssl', '-uroot', f'--socket={self.folder}/socket', '-Ne',
@@ -153,8 +155,6 @@ def run():
     sources = Sources()
     for name, version in (('mysql5', '5.7.20'), ('mysql8', '8.0.33'), ('mysql9', '9.6.0'), ('mariadb', '')):
         base = world.STORE / f'mysql-{version}' if version else None
-        if base and not base.exists():
-            continue
         title = f'MySQL {version}' if version else 'MariaDB'
         server = Database(name, title, base / 'bin/mysqld' if base else 'mariadbd', base, tls)
         if name == 'mariadb':

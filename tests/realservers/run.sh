@@ -22,17 +22,12 @@ for set in mysql connectorj-5.1.38 connectorj-5.1.49 connectorj-8.0.33 postgresq
     }
     touch "$store/$set/.whole"
 done
-command -v micromamba >/dev/null || echo "Only MariaDB is tested, because micromamba, which downloads MySQL, is not installed" >&2
 for server in mysql=5.7.20 mysql-server=8.0.33 mysql-server=9.6.0; do
     [ -e "$store/mysql-${server#*=}/.whole" ] && continue
-    command -v micromamba >/dev/null || break
     micromamba create -y -q -p "$store/mysql-${server#*=}" -c conda-forge "$server"
     touch "$store/mysql-${server#*=}/.whole"
 done
-# The sets "failures" and "summaries" take Java 8 and WSO2's jars from the downloads of ../realcluster.
-case ${*:-failures} in
-*failures* | *summaries*) python3 -B "$here/../realcluster/packages.py" "$store" "$program" ;;
-esac
+python3 -B "$here/../realcluster/packages.py" "$store" "$program" # This downloads Java 8 and WSO2's jars.
 
 # The namespaces give the test a private network and its own /etc/hosts, and ensure that no server outlives it.
 [ "$(id -u)" = 0 ] || user_mapping=--map-root-user

@@ -27,7 +27,7 @@ def class_path():
 
 def compile_summary():
     failures.collect_libraries(LIBRARIES, 'datasource', 'spark')
-    subprocess.run([failures.JAVA / 'javac', '-cp', class_path(), '-d', LIBRARIES, world.HERE / 'java/store/Summary.java'], check=True)
+    subprocess.run([world.JAVA / 'javac', '-cp', class_path(), '-d', LIBRARIES, world.HERE / 'java/store/Summary.java'], check=True)
 
 
 def write_summary(plan, driver, counts):
@@ -37,7 +37,7 @@ def write_summary(plan, driver, counts):
     datasources = ElementTree.parse(home / 'repository/conf/datasources/stats-datasources.xml')
     (home / 'pool.xml').write_bytes(ElementTree.tostring(datasources.find(".//datasource[name='WSO2AM_STATS_DB']//configuration")))
     jar = failures.driver_jar(f'connectorj-{driver}')
-    return world.run_client([failures.JAVA / 'java', '-XX:TieredStopAtLevel=1', f'-Dcarbon.home={home}', '-cp', f'{class_path()}:{jar}',
+    return world.run_client([world.JAVA / 'java', '-XX:TieredStopAtLevel=1', f'-Dcarbon.home={home}', '-cp', f'{class_path()}:{jar}',
                              'Summary', home / 'pool.xml', *counts], {'LC_ALL': 'C.UTF-8', 'SPARK_LOCAL_IP': '127.0.0.1'}, timeout=180)
 
 

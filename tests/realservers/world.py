@@ -16,6 +16,7 @@ PROGRAM, STORE = Path(sys.argv[1]), Path(sys.argv[2])
 HERE = Path(__file__).parent
 FOLDER = Path(tempfile.mkdtemp(prefix='das-realservers-'))
 CLASSES = FOLDER / 'classes'
+JAVA = STORE / 'java/bin'  # The nodes have Java 8, and Hadoop does not start with a current one.
 PASSWORD = 'pw & <more>'
 # The host names and addresses of all servers. The plans use the same names and addresses.
 HOSTS = {'mysql5': '192.0.2.5', 'mysql8': '192.0.2.8', 'mysql9': '192.0.2.9',
@@ -24,10 +25,6 @@ HOSTS = {'mysql5': '192.0.2.5', 'mysql8': '192.0.2.8', 'mysql9': '192.0.2.9',
          'svn': '192.0.2.30', 'node1': '192.0.2.41', 'node2': '192.0.2.42', 'node3': '192.0.2.43',
          'node4': '192.0.2.44', 'summaries1': '192.0.2.61', 'summaries2': '192.0.2.62',
          'proxy': '192.0.2.50', **{f'db{number}': f'192.0.2.5{number}' for number in range(1, 6)}}
-# Hadoop 2 uses reflection on these packages, which current Java versions allow only on request.
-OPENS = [f'--add-opens=java.base/{package}=ALL-UNNAMED' for package in
-         ('java.lang', 'java.lang.reflect', 'java.nio', 'java.net', 'java.io', 'java.util', 'java.util.concurrent',
-          'java.math', 'java.text', 'java.security', 'sun.nio.ch', 'sun.security.action', 'jdk.internal.ref')]
 
 rows = []  # For each printed row, whether its results are right.
 
@@ -43,14 +40,14 @@ def set_up():
     subprocess.run(['mount', '--bind', names, '/etc/hosts'], check=True)
     CLASSES.mkdir()
     jars = ':'.join(f'{STORE}/{name}/*' for name in ('mysql', 'hadoop-2.7.2', 'hazelcast', 'svnkit'))
-    subprocess.run(['javac', '-nowarn', '-Xlint:none', '-d', CLASSES, '-cp', jars,
+    subprocess.run([JAVA / 'javac', '-nowarn', '-Xlint:none', '-d', CLASSES, '-cp', jars,
                     *map(str, (HERE / 'java').glob('*.java'))], check=True, stderr=subprocess.DEVNULL)
 
 
 def java_command(jars, *arguments, heap='256m', conf=None):
     """Returns the command line of a Java program. `jars` names a folder in the store, and `conf` is added to the class path."""
     paths = [str(conf)] if conf else []
-    return ['java', f'-Xmx{heap}', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1', *OPENS,
+    return [str(JAVA / 'java'), f'-Xmx{heap}', '-XX:+UseSerialGC', '-XX:TieredStopAtLevel=1',
             '-cp', ':'.join(paths + [str(CLASSES), f'{STORE}/{jars}/*']), *map(str, arguments)]
 
 
@@ -90,11 +87,11 @@ def wait_for(is_done, seconds, description):
         time.sleep(0.2)
 
 
-def run_das_setup(*arguments, exit_codes=(0,), environment=None):
+def run_das_setup(*arguments, exit_codes=(0,)):
     """Runs das-setup and returns its output. Exits if the exit code is not accepted."""
     process = subprocess.run([PROGRAM, *map(str, arguments)], capture_output=True, text=True, check=False,
                              env={**os.environ, 'DAS_SETUP_MYSQL_PASSWORD': PASSWORD, 'DAS_SETUP_SVN_PASSWORD': PASSWORD,
-                                  'LC_ALL': 'C.UTF-8', 'HOME': str(FOLDER), **(environment or {})})
+                                  'LC_ALL': 'C.UTF-8', 'HOME': str(FOLDER)})
     if process.returncode not in exit_codes:
         sys.exit(f'das-setup {" ".join(map(str, arguments))}: exit {process.returncode}\n{process.stdout}{process.stderr}')
     return process.stdout
@@ -149,10 +146,9 @@ def unpack_bundles(plan):
     return homes
 
 
-def test_connection(plan, service, environment=None):
+def test_connection(plan, service):
     """Runs the connection test of `service`, and returns its worst status with the summary of that result."""
-    reports = json.loads(run_das_setup('test', plan, '--only', service, '--json', '--timeout', 8, exit_codes=(0, 1),
-                                       environment=environment))
+    reports = json.loads(run_das_setup('test', plan, '--only', service, '--json', '--timeout', 8, exit_codes=(0, 1)))
     # These comparisons need no tables. The warning that they are missing would agree with any client, and hide a difference.
     reports = [report for report in reports if (report['check'], report['facts'].get('fix')) != ('databases', 'create-tables')]
     for status in ('failed', 'warned', 'passed'):

@@ -138,8 +138,7 @@ def group_replication(version, sources):
 def run():
     sources = mysql.Sources()
     for version in ('5.7.20', '8.0.33', '9.6.0'):
-        if (world.STORE / f'mysql-{version}').exists():
-            restrictions(version, sources)
-            if version > '8':
-                group_replication(version, sources)
+        restrictions(version, sources)
+        if version > '8':
+            group_replication(version, sources)
     sources.process.stdin.close()

@@ -108,7 +108,7 @@ public class Sources {
         URL[] urls = new URL[places.length + 1];
         urls[0] = Paths.get(jar).toUri().toURL();
         for (int i = 0; i < places.length; ++i) urls[i + 1] = Paths.get(places[i]).toUri().toURL();
-        URLClassLoader loader = new URLClassLoader(urls, ClassLoader.getPlatformClassLoader());
+        URLClassLoader loader = new URLClassLoader(urls, ClassLoader.getSystemClassLoader().getParent());
         Thread.currentThread().setContextClassLoader(loader);
         Class<?> kind = loader.loadClass("org.apache.tomcat.jdbc.pool.DataSource");
         DataSource pool = (DataSource) kind.getConstructor().newInstance();
