@@ -73,7 +73,7 @@ bool hasTestOfEachServer(const Readiness &readiness, ServiceId id)
 }
 
 /// Tries the password `name` at the service `id`, unless a test has done so.
-QStringList tryPassword(const QString &name, ServiceId id, const PasswordChange &change,
+QStringList tryPassword(const QString &name, ServiceId id, const PendingPasswords &change,
                         Readiness &readiness, const CancelCheck &isCancelled)
 {
     QStringList refusals;
@@ -102,7 +102,7 @@ QStringList tryPassword(const QString &name, ServiceId id, const PasswordChange 
 
 } // namespace
 
-QStringList tryChangedPasswords(const PasswordChange &change, Readiness &readiness,
+QStringList tryChangedPasswords(const PendingPasswords &change, Readiness &readiness,
                                 const CancelCheck &isCancelled)
 {
     QStringList refusals;
@@ -124,7 +124,7 @@ PasswordVerdict judgePassword(const QString &name, const ProbeInput &input,
             .refusals = trial.refusals};
 }
 
-QStringList failuresAgainstChange(const PasswordChange &change, Readiness &readiness,
+QStringList failuresAgainstChange(const PendingPasswords &change, Readiness &readiness,
                                   const CancelCheck &isCancelled)
 {
     Readiness known = readiness;

@@ -6,7 +6,7 @@
 namespace das {
 
 /// The passwords that installed nodes are about to get.
-struct PasswordChange {
+struct PendingPasswords {
     /// kDatabasePasswordName stands for the passwords of all database servers.
     QStringList names;
     ProbeInput input; ///< The plan, with the new passwords.
@@ -18,7 +18,7 @@ struct PasswordChange {
 /// Tries the new database and Subversion passwords for which `readiness` has no test, enters the
 /// results there, and returns a sentence for each refusal. A server that this computer cannot
 /// reach is left out.
-QStringList tryChangedPasswords(const PasswordChange &change, Readiness &readiness,
+QStringList tryChangedPasswords(const PendingPasswords &change, Readiness &readiness,
                                 const CancelCheck &isCancelled);
 
 /// A password is neither accepted nor refused if this computer cannot reach its server.
@@ -33,7 +33,7 @@ PasswordVerdict judgePassword(const QString &name, const ProbeInput &input,
 
 /// Calls tryChangedPasswords(), and returns its refusals after the earlier tests that still count
 /// as failed.
-QStringList failuresAgainstChange(const PasswordChange &change, Readiness &readiness,
+QStringList failuresAgainstChange(const PendingPasswords &change, Readiness &readiness,
                                   const CancelCheck &isCancelled);
 
 } // namespace das
