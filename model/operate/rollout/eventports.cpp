@@ -154,9 +154,7 @@ NodeResult<> EventPorts::closeFor(const StepBatch &batch)
                 m_run.progressForNode(nodes[i]).warnings.append(text);
             continue;
         }
-        m_closedByNode.try_emplace(nodes[i], m_run.hosts, nodes[i]);
-        if (!outputs[i].failure)
-            m_closedByNode.at(nodes[i]).logSize = reportedValue(outputs[i], "closed_at"_L1);
+        recordClosing(nodes[i], outputs[i]);
         if (wasOpen && closesAll)
             drainingNodes.append(nodes[i]);
     }
@@ -166,6 +164,13 @@ NodeResult<> EventPorts::closeFor(const StepBatch &batch)
             QThread::sleep(kDrainTime.count());
     }
     return result;
+}
+
+void EventPorts::recordClosing(const QString &node, const NodeOutput &output)
+{
+    m_closedByNode.try_emplace(node, m_run.hosts, node);
+    if (!output.failure)
+        m_closedByNode.at(node).logSize = reportedValue(output, "closed_at"_L1);
 }
 
 QList<NodeOutput> EventPorts::sendAndReopen(const StepBatch &batch, QList<StepCommand> commands)

@@ -69,6 +69,7 @@ private:
     /// Returns true if `batch` stops the other receiver of the pair to which `node` belongs.
     bool stopsPartnerOf(const QString &node, const StepBatch &batch) const;
     QString chooseReceiverToReopen(const StepBatch &batch) const;
+    void recordClosing(const QString &node, const NodeOutput &output);
     void warnIfRuleHasLapsed(const QString &node);
     void openNow(const QStringList &nodes);
     /// Shows `activity` for `nodes` until `deadline`, or until the user makes the request
