@@ -7,9 +7,12 @@ cd "$(dirname "$0")/.."
 prepare_build packaging/packages-test packaging/packages-check packaging/packages-cluster
 export DAS_REQUIRE_SERVERS=1 # The servers are installed now, so a missing server is a failure.
 
-# Checks the format of the C++ sources, and lints the shell scripts.
+# Checks the format and the class names of the C++ sources, and lints the shell scripts.
 style() {
     git ls-files '*.cpp' '*.h' | xargs clang-format-22 --dry-run -Werror
+    # The compiler cannot see that two libraries define a class of the same name, and the linker then mixes their functions.
+    git grep -h -E '^(class|struct) [A-Za-z0-9]+( final)? [:{]' -- 'app/*.h' 'model/*.h' 'wizard/*.h' |
+        awk 'seen[$2]++ { print "Two classes are named " $2 ". Rename one."; code = 1 } END { exit code }'
     shellcheck -x packaging/*.sh packaging/clean/* packaging/debian/*inst packaging/portable/*.sh tests/realcluster/*.sh tests/hosts/*.sh
 }
 
